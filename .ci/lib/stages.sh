@@ -11,7 +11,7 @@ quiet=no
 tests_run=0 tests_failed=0 tests_skipped=0
 declare -A begun=() failures_of=()
 # An answer that differs from the OpenAPI document fails its test, unless the test is waiting and simply asks again. That is a second try
-# too, so the tests also write such answers into this file (DescribedAnswers.java).
+# too, so the tests also write such answers into this file (DescribedResponses.java).
 MISMATCHES=target/openapi-mismatches.txt
 CLASS_TIMES=target/class-times.txt
 # The tests then print the processor time of each class (ClassCpuTime.java).

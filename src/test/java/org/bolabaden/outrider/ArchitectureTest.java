@@ -190,8 +190,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void theVerdictReadsOnlyItsState() {
-        JavaMethod verdict = CLASSES.get(Overview.class).getMethod("of", NodeState.class, Set.class);
+    void theOverviewReadsOnlyItsState() {
+        JavaMethod overview = CLASSES.get(Overview.class).getMethod("of", NodeState.class, Set.class);
         Predicate<JavaAccess<?>> live = access -> access.getTargetOwner().isAssignableTo(Stage.class)
                 || access.getTargetOwner().isAssignableTo(DiagnosticsProvider.class)
                 || access.getTarget()
@@ -199,10 +199,10 @@ class ArchitectureTest {
                         .matches(
                                 ".*[.](report[.]stages|java[.]util[.]concurrent|TraefikProbeRateLimiter|LatestPlan)[.].*");
 
-        assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(RequestPathTracer.class).getCodeUnits().stream())
+        assertThat(Stream.concat(Stream.of(overview), CLASSES.get(RequestPathTracer.class).getCodeUnits().stream())
                         .flatMap(start -> CallGraph.chains(start, live.or(isTo(EFFECTS))).stream()))
                 .isEmpty();
-        assertThat(verdict.getAccessesToSelf())
+        assertThat(overview.getAccessesToSelf())
                 .extracting(call -> call.getOriginOwner().getSimpleName())
                 .containsOnly("OverviewStage");
     }

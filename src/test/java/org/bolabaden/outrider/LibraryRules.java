@@ -73,7 +73,7 @@ abstract class LibraryRules {
     }
 
     @Test
-    void theVertxRedisClientRunsEverySessionAndOnlyBehindItsGuard() {
+    void theVertxRedisClientRunsEverySessionAndOnlyBehindItsFilter() {
         assertThat(callersOf("io.vertx.redis.client.Redis", "createClient"))
                 .containsExactly("support.redis.ReplySizeLimitedClientFactory");
         assertThat(callersOf("io.vertx.redis.client.RedisConnection", "send"))

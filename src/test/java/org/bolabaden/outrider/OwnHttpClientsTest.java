@@ -36,14 +36,14 @@ class OwnHttpClientsTest {
                 String text = Files.readString(file);
                 if (NAMES_THE_API.matcher(text).find()
                         && READS_AN_ANSWER.matcher(text).find()
-                        && !text.contains("DescribedAnswers.checked")) {
+                        && !text.contains("DescribedResponses.checked")) {
                     unchecked.add(file.getFileName().toString());
                 }
             }
         }
 
         assertThat(unchecked)
-                .as("pass the API's answers to DescribedAnswers.checked")
+                .as("pass the API's answers to DescribedResponses.checked")
                 .isSubsetOf(OTHER_SERVERS);
     }
 }

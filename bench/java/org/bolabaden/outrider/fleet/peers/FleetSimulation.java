@@ -52,7 +52,7 @@ public final class FleetSimulation {
     private final boolean hangs;
     private final Random random;
     private final Backend backend;
-    private final HealthCheckAssignment[] duties;
+    private final HealthCheckAssignment[] assignment;
     private final Node[] nodes;
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private long now;
@@ -72,7 +72,7 @@ public final class FleetSimulation {
     private final class Node {
         private final int number;
         private final HealthTracker board;
-        private BackendVerdict.Status told = BackendVerdict.Status.UP;
+        private BackendVerdict.Status reported = BackendVerdict.Status.UP;
         private long downAt = -1;
         private boolean suspecting;
         private long nextRegular;
@@ -81,31 +81,31 @@ public final class FleetSimulation {
         Node(int number) {
             this.number = number;
             board = new HealthTracker(
-                    HealthTracker.Judgement.of(NodeSettings.HealthChecks.DEFAULT),
+                    HealthTracker.Settings.of(NodeSettings.HealthChecks.DEFAULT),
                     () -> EPOCH.plusNanos(now),
                     random::nextDouble,
                     change -> changed(change.after().status()),
                     new NobodyElsewhere(),
                     (id, settled) ->
-                            byStore ? duties[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),BusyBackendProber.NONE);
+                            byStore ? assignment[number].seldom(id).filter(seldom -> agree(settled)) : Optional.empty(),BusyBackendProber.NONE);
             board.replace(List.of(backend));
         }
 
         private boolean agree(BackendVerdict.Status settled) {
-            return observers().allMatch(other -> nodes[other].told == settled);
+            return observers().allMatch(other -> nodes[other].reported == settled);
         }
 
         private void changed(BackendVerdict.Status status) {
             if (status == BackendVerdict.Status.DOWN && downAt < 0) {
                 downAt = now;
             }
-            if (byStore && duties[number].observes(backend.id())) {
+            if (byStore && assignment[number].observes(backend.id())) {
                 later(TOLD, () -> tell(status));
             }
         }
 
         private void tell(BackendVerdict.Status status) {
-            told = status;
+            reported = status;
             for (Node other : nodes) {
                 boolean down = status(other) == BackendVerdict.Status.DOWN;
                 if (other != this && down != (status == BackendVerdict.Status.DOWN)) {
@@ -168,11 +168,11 @@ public final class FleetSimulation {
         this.hangs = hangs;
         this.random = new Random(seed);
         this.backend = backend((int) seed);
-        this.duties = new HealthCheckAssignment[size];
+        this.assignment = new HealthCheckAssignment[size];
         Set<NodeName> all =
                 IntStream.range(0, size).mapToObj(FleetSimulation::name).collect(Collectors.toSet());
         for (int i = 0; i < size; i++) {
-            duties[i] = byStore ? HealthCheckAssignment.of(name(i), all, List.of(backend), OBSERVERS) : HealthCheckAssignment.ALL;
+            assignment[i] = byStore ? HealthCheckAssignment.of(name(i), all, List.of(backend), OBSERVERS) : HealthCheckAssignment.ALL;
         }
         nodes = IntStream.range(0, size).mapToObj(Node::new).toArray(Node[]::new);
     }
@@ -195,7 +195,7 @@ public final class FleetSimulation {
     }
 
     private IntStream observers() {
-        return IntStream.range(0, size).filter(other -> duties[other].observes(backend.id()));
+        return IntStream.range(0, size).filter(other -> assignment[other].observes(backend.id()));
     }
 
     private BackendVerdict.Status status(Node node) {

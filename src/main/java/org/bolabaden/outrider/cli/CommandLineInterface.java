@@ -23,12 +23,12 @@ public final class CommandLineInterface {
         // Libraries log nothing. "run" turns their messages into events once it has an event log.
         LibraryLogEventBridge.silence();
         OutriderCommand root = new OutriderCommand();
-        CommandLine line = root.line(args);
+        CommandLine commandLine = root.line(args);
         AnsiInjectionGuard ansi = AnsiInjectionGuard.secret();
-        line.setOut(new SanitizedCommandOutput(System.out, ansi));
-        line.setErr(new SanitizedCommandOutput(System.err, ansi));
-        Help.colour(line, ansi);
-        line.setExecutionExceptionHandler((failure, command, parsed) -> {
+        commandLine.setOut(new SanitizedCommandOutput(System.out, ansi));
+        commandLine.setErr(new SanitizedCommandOutput(System.err, ansi));
+        Help.colour(commandLine, ansi);
+        commandLine.setExecutionExceptionHandler((failure, command, parsed) -> {
             String message = lacksConfiguration(failure, root)
                     ? "outrider: " + GettingStartedHint.text(root.config())
                     : message(failure);
@@ -38,7 +38,7 @@ public final class CommandLineInterface {
             }
             return BaseCommand.BAD_USAGE;
         });
-        return line.execute(withCommand(line, args));
+        return commandLine.execute(withCommand(commandLine, args));
     }
 
     private static boolean lacksConfiguration(Exception failure, OutriderCommand root) {
@@ -54,9 +54,9 @@ public final class CommandLineInterface {
     }
 
     // Makes "run" the default command: "outrider --config DIR" means "outrider run --config DIR".
-    private static String[] withCommand(CommandLine line, String[] args) {
+    private static String[] withCommand(CommandLine commandLine, String[] args) {
         List<String> words = Arrays.asList(args);
-        boolean named = words.stream().anyMatch(line.getSubcommands()::containsKey);
+        boolean named = words.stream().anyMatch(commandLine.getSubcommands()::containsKey);
         boolean asksForHelp = words.stream().anyMatch(List.of("-h", "--help", "-V", "--version")::contains);
         boolean flagsOnly = words.isEmpty() || words.getFirst().startsWith("-");
         if (named || asksForHelp || !flagsOnly) {

@@ -51,19 +51,21 @@ final class Help {
     }
 
     /** Marks picocli's colours as Outrider's own, so that they are not escaped. */
-    static void colour(CommandLine line, AnsiInjectionGuard ansi) {
+    static void colour(CommandLine commandLine, AnsiInjectionGuard ansi) {
         Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
-        line.getHelpSectionMap().forEach((name, section) -> sections.put(name, help -> ansi.own(section.render(help))));
-        line.setHelpSectionMap(sections);
-        line.setParameterExceptionHandler((wrong, arguments) -> explain(wrong, ansi));
+        commandLine
+                .getHelpSectionMap()
+                .forEach((name, section) -> sections.put(name, help -> ansi.own(section.render(help))));
+        commandLine.setHelpSectionMap(sections);
+        commandLine.setParameterExceptionHandler((error, arguments) -> explain(error, ansi));
     }
 
-    private static int explain(ParameterException wrong, AnsiInjectionGuard ansi) {
-        CommandLine command = wrong.getCommandLine();
+    private static int explain(ParameterException error, AnsiInjectionGuard ansi) {
+        CommandLine command = error.getCommandLine();
         PrintWriter err = command.getErr();
         boolean coloured = CommandLine.Help.Ansi.AUTO.enabled();
-        err.println(coloured ? ansi.of("31;1m") + wrong.getMessage() + ansi.of("0m") : wrong.getMessage());
-        if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
+        err.println(coloured ? ansi.of("31;1m") + error.getMessage() + ansi.of("0m") : error.getMessage());
+        if (!UnmatchedArgumentException.printSuggestions(error, err)) {
             command.usage(err);
         }
         return command.getCommandSpec().exitCodeOnInvalidInput();

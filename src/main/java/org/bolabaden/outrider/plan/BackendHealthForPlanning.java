@@ -10,11 +10,11 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  *
  * @param verdict whether it may serve
  * @param recovered when it came back after being down; empty if it did not
- * @param response the HTTP status of its last check; 0 if there was none
+ * @param httpStatus the HTTP status of its last check; 0 if there was none
  */
-public record BackendHealthForPlanning(BackendVerdict verdict, Optional<Instant> recovered, int response) {
+public record BackendHealthForPlanning(BackendVerdict verdict, Optional<Instant> recovered, int httpStatus) {
     public static BackendHealthForPlanning of(BackendHealth health) {
-        return new BackendHealthForPlanning(health.verdict(), health.recovered(), health.answer());
+        return new BackendHealthForPlanning(health.verdict(), health.recovered(), health.lastStatus());
     }
 
     /** Returns the snapshot of a backend of which only the verdict is known. */

@@ -121,13 +121,13 @@ public record BackendStateMetrics(
         backends.forEach(one -> one.in(out).is(one.served().serving(one.server()) ? 1 : 0));
     }
 
-    private static void services(MetricsWriter out, List<OneService> services, Map<ServiceName, Long> passed) {
+    private static void services(MetricsWriter out, List<OneService> services, Map<ServiceName, Long> passthrough) {
         out.gauge(
                 "outrider_service_healthy_backends",
                 "Backends of the service that are considered healthy, and that their proxy has not taken out.");
         services.forEach(service -> service.in(out)
                 .is(service.backends().stream().filter(OneBackend::up).count()));
-        passed.forEach((name, healthy) ->
+        passthrough.forEach((name, healthy) ->
                 out.sample().labels(PrometheusLabelSet.ofService(name.value())).is(healthy));
         out.gauge("outrider_service_panic", "1 while too few backends are up, so all get traffic (panic mode).");
         services.forEach(service -> service.in(out).is(service.plan().panic().isPresent() ? 1 : 0));
@@ -138,9 +138,9 @@ public record BackendStateMetrics(
     /** Writes the series that come from checks. A backend without a check result has none. */
     private static void checks(MetricsWriter out, List<OneBackend> backends, Instant now) {
         out.counter("outrider_backend_transitions_total", "Changes of the backend's health, by new state.");
-        backends.forEach(one -> one.known().map(BackendHealth::transitions).ifPresent(edges -> {
-            one.in(out).label("to", "up").is(edges.up());
-            one.in(out).label("to", "down").is(edges.down());
+        backends.forEach(one -> one.known().map(BackendHealth::transitions).ifPresent(transitions -> {
+            one.in(out).label("to", "up").is(transitions.up());
+            one.in(out).label("to", "down").is(transitions.down());
         }));
         out.gauge(
                 "outrider_backend_flap_penalty",

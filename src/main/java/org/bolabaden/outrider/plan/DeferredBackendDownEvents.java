@@ -18,14 +18,14 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  * The {@code backend_down} events that were muted. When the muting ends, a backend gets the time of one check to come
  * back. If it is still down then, it is reported once.
  *
- * @param owed the backends, each with the time at which its event is due, or empty while it is still muted
+ * @param deferred the backends, each with the time at which its event is due, or empty while it is still muted
  */
-public record DeferredBackendDownEvents(Map<BackendId, Optional<Instant>> owed) {
+public record DeferredBackendDownEvents(Map<BackendId, Optional<Instant>> deferred) {
     /** The state without any deferred event. */
     public static final DeferredBackendDownEvents NONE = new DeferredBackendDownEvents(Map.of());
 
     public DeferredBackendDownEvents {
-        owed = Map.copyOf(owed);
+        deferred = Map.copyOf(deferred);
     }
 
     /**
@@ -39,7 +39,7 @@ public record DeferredBackendDownEvents(Map<BackendId, Optional<Instant>> owed) 
 
     /** Returns a copy that also defers this backend's {@code backend_down} event until its muting ends. */
     public DeferredBackendDownEvents defer(BackendId backend) {
-        Map<BackendId, Optional<Instant>> more = new HashMap<>(owed);
+        Map<BackendId, Optional<Instant>> more = new HashMap<>(deferred);
         more.put(backend, Optional.empty());
         return new DeferredBackendDownEvents(more);
     }
@@ -49,10 +49,10 @@ public record DeferredBackendDownEvents(Map<BackendId, Optional<Instant>> owed) 
      * reported.
      */
     public DeferredBackendDownEvents clear(BackendId backend) {
-        if (!owed.containsKey(backend)) {
+        if (!deferred.containsKey(backend)) {
             return this;
         }
-        Map<BackendId, Optional<Instant>> less = new HashMap<>(owed);
+        Map<BackendId, Optional<Instant>> less = new HashMap<>(deferred);
         less.remove(backend);
         return new DeferredBackendDownEvents(less);
     }
@@ -62,13 +62,13 @@ public record DeferredBackendDownEvents(Map<BackendId, Optional<Instant>> owed) 
      *
      * @param down tells whether a backend is judged unfit to serve
      */
-    public Settled settle(Registry registry, Predicate<BackendId> down, EventMutingRules silences, Instant now) {
+    public Settled settle(Registry registry, Predicate<BackendId> down, EventMutingRules muting, Instant now) {
         Map<BackendId, Optional<Instant>> left = new HashMap<>();
         List<Backend> due = new ArrayList<>();
-        owed.forEach((id, known) -> find(registry, id)
+        deferred.forEach((id, known) -> find(registry, id)
                 .filter(backend -> down.test(backend.id()))
                 .ifPresent(backend -> {
-                    if (silences.reason(backend).isPresent()) {
+                    if (muting.reason(backend).isPresent()) {
                         left.put(id, Optional.empty());
                         return;
                     }

@@ -19,14 +19,14 @@ import org.bolabaden.outrider.health.drain.Drain;
  * drained nor in a window. A drained backend keeps serving unless an undrained one is up, even if that is in a window.
  * So a window gives way to an operator's drain. Only a forced drain holds whatever happens to the other backends.
  *
- * @param wishes the drains and windows that ask for a backend to be out
+ * @param requests the drains and windows that ask for a backend to be out
  * @param drained the backends that are out because of a drain
  * @param inWindow the backends that are out because of a window
  */
-record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inWindow) {
+record DrainedBackends(Requests requests, Set<BackendId> drained, Set<BackendId> inWindow) {
     /** The drains and windows that ask for backends to be out, whether or not that can be granted. */
-    record Wishes(Map<BackendId, Drain> drains, Map<BackendId, MaintenanceWindowLookup.Open> windows) {
-        static Wishes of(Service service, PlanInput input) {
+    record Requests(Map<BackendId, Drain> drains, Map<BackendId, MaintenanceWindowLookup.Open> windows) {
+        static Requests of(Service service, PlanInput input) {
             Map<BackendId, Drain> drains = new HashMap<>();
             Map<BackendId, MaintenanceWindowLookup.Open> windows = new HashMap<>();
             for (Backend backend : service.backends()) {
@@ -34,7 +34,7 @@ record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inW
                 MaintenanceWindowLookup.draining(input.registry(), backend, service.maintenance(), input.now())
                         .ifPresent(open -> windows.put(backend.id(), open));
             }
-            return new Wishes(drains, windows);
+            return new Requests(drains, windows);
         }
 
         /** Returns true if a forced drain covers the backend. */
@@ -72,14 +72,14 @@ record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inW
 
     /** Returns true if an operator has drained the backend with force, whatever happens to the others. */
     boolean isForced(Backend backend) {
-        return wishes.forced(backend);
+        return requests.forced(backend);
     }
 
     /** Describes the drain or window that asks for the backend to be out; empty if there is none. */
-    Optional<String> wished(Backend backend) {
-        return Optional.ofNullable(wishes.drains.get(backend.id()))
+    Optional<String> requested(Backend backend) {
+        return Optional.ofNullable(requests.drains.get(backend.id()))
                 .map(Drain::toString)
-                .or(() -> Optional.ofNullable(wishes.windows.get(backend.id()))
+                .or(() -> Optional.ofNullable(requests.windows.get(backend.id()))
                         .map(MaintenanceWindowLookup.Open::toString));
     }
 }

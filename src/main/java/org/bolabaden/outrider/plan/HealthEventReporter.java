@@ -71,9 +71,9 @@ public final class HealthEventReporter implements Stage {
 
     /** Emits the backend's event, and defers it if the backend is down while muted. Any thread may call it. */
     public synchronized void changed(Backend backend, Event event) {
-        Optional<String> muted = silences(clock.instant()).reason(backend);
-        boolean owed = muted.isPresent() && is(backend.id(), BackendVerdict.Status.DOWN);
-        deferred = owed ? deferred.defer(backend.id()) : deferred.clear(backend.id());
+        Optional<String> muted = muting(clock.instant()).reason(backend);
+        boolean defers = muted.isPresent() && is(backend.id(), BackendVerdict.Status.DOWN);
+        deferred = defers ? deferred.defer(backend.id()) : deferred.clear(backend.id());
         events.emit(muted.map(event::muted).orElse(event));
     }
 
@@ -84,7 +84,7 @@ public final class HealthEventReporter implements Stage {
      */
     public synchronized Optional<Instant> settle(Instant now) {
         DeferredBackendDownEvents.Settled settled =
-                deferred.settle(registry.get(), id -> is(id, BackendVerdict.Status.DOWN), silences(now), now);
+                deferred.settle(registry.get(), id -> is(id, BackendVerdict.Status.DOWN), muting(now), now);
         deferred = settled.left();
         settled.due()
                 .forEach(backend -> health.of(backend.id())
@@ -129,7 +129,7 @@ public final class HealthEventReporter implements Stage {
         }
     }
 
-    private EventMutingRules silences(Instant now) {
+    private EventMutingRules muting(Instant now) {
         return new EventMutingRules(
                 registry.get(),
                 drains.get(),

@@ -36,7 +36,7 @@ final class OneAtATimeRule {
                 .min(Comparator.comparing((ServerPlan server) -> !able.test(server))
                         .thenComparing(server -> !able.test(server) && server.admin() != Admin.READY));
         if (servers.size() == 1
-                && chosen.filter(only -> !service.isExclusive() || only.admin() == Admin.READY)
+                && chosen.filter(only -> !service.hasSingleActiveBackend() || only.admin() == Admin.READY)
                         .isPresent()) {
             return servers;
         }
@@ -88,7 +88,7 @@ final class OneAtATimeRule {
         boolean ready = server.admin() == Admin.READY;
         return new ServerPlan(
                 server.backend(),
-                service.isExclusive() ? Admin.MAINT : server.admin(),
+                service.hasSingleActiveBackend() ? Admin.MAINT : server.admin(),
                 Weight.ZERO,
                 ready ? Role.FALLBACK : server.role(),
                 server.address(),

@@ -61,7 +61,7 @@ public record Plan(
 
     @Override
     public boolean canShare(ServiceName service) {
-        return hopConfig.waysBack().containsKey(service);
+        return hopConfig.returnPaths().containsKey(service);
     }
 
     /** Returns this plan with other plans for its services. */
@@ -83,7 +83,7 @@ public record Plan(
     /** Returns the backends that take sessions in the services that have a single primary. */
     public Set<BackendId> primaries() {
         return services.values().stream()
-                .filter(ServicePlan::exclusive)
+                .filter(ServicePlan::singlePrimary)
                 .flatMap(service -> service.servers().stream())
                 .filter(server -> server.admin() == Admin.READY)
                 .map(server -> server.backend().id())

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
  * Everything that a plan depends on, as one value: the same input gives the same plan.
  *
  * @param rules the rules for pools beyond up and down, such as slow start and panic
- * @param held what is known of each backend; a missing backend counts as unverified
+ * @param health what is known of each backend; a missing backend counts as unverified
  * @param primaries the primary of each service that has one; a missing primary counts as unknown
  * @param drains the drains in force, from all nodes
  * @param outliers the ejections and weights that clients' results call for
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.health.weights.PoolWeightAdjustments;
 public record PlanInput(
         Registry registry,
         LoadBalancingSettings rules,
-        Map<BackendId, BackendHealthForPlanning> held,
+        Map<BackendId, BackendHealthForPlanning> health,
         Map<ServiceName, Primary> primaries,
         Drains drains,
         OutlierDetectionResult outliers,
@@ -50,7 +50,7 @@ public record PlanInput(
 
     public PlanInput {
         // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.
-        held = Collections.unmodifiableMap(new HashMap<>(held));
+        health = Collections.unmodifiableMap(new HashMap<>(health));
         primaries = Map.copyOf(primaries);
     }
 
@@ -68,12 +68,12 @@ public record PlanInput(
             Map<ServiceName, Primary> primaries,
             Drains drains,
             Instant now) {
-        Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
-        verdicts.forEach((id, verdict) -> held.put(id, BackendHealthForPlanning.of(verdict)));
+        Map<BackendId, BackendHealthForPlanning> health = new HashMap<>();
+        verdicts.forEach((id, verdict) -> health.put(id, BackendHealthForPlanning.of(verdict)));
         return new PlanInput(
                 registry,
                 rules,
-                held,
+                health,
                 primaries,
                 drains,
                 OutlierDetectionResult.NONE,
@@ -82,13 +82,13 @@ public record PlanInput(
                 now);
     }
 
-    Optional<BackendHealthForPlanning> held(Backend backend) {
-        return Optional.ofNullable(held.get(backend.id()));
+    Optional<BackendHealthForPlanning> health(Backend backend) {
+        return Optional.ofNullable(health.get(backend.id()));
     }
 
     /** Returns the backend's verdict; empty if nothing is known of it, which counts as unverified. */
     Optional<BackendVerdict> verdict(Backend backend) {
-        return held(backend).map(BackendHealthForPlanning::verdict);
+        return health(backend).map(BackendHealthForPlanning::verdict);
     }
 
     boolean is(Backend backend, Predicate<BackendVerdict> test) {
@@ -96,8 +96,8 @@ public record PlanInput(
     }
 
     /** Returns the HTTP status of the backend's last health check; 0 if there was none. */
-    int answer(Backend backend) {
-        return held(backend).map(BackendHealthForPlanning::response).orElse(0);
+    int httpStatus(Backend backend) {
+        return health(backend).map(BackendHealthForPlanning::httpStatus).orElse(0);
     }
 
     /** Returns why a backend that is up was ejected; empty if it was not. */
@@ -135,7 +135,7 @@ public record PlanInput(
     }
 
     boolean alive(BackendId backend) {
-        BackendHealthForPlanning known = held.get(backend);
+        BackendHealthForPlanning known = health.get(backend);
         return known != null && known.verdict().alive();
     }
 

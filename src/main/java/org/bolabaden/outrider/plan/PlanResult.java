@@ -7,7 +7,7 @@ import java.util.Optional;
  * The result of planning.
  *
  * @param plan the desired state
- * @param memory the state to carry over to the next plan
+ * @param carryOver the state to carry over to the next plan
  * @param again when time alone could call for another plan; empty if never
  */
-public record PlanResult(Plan plan, PlannerCarryOverState memory, Optional<Instant> again) {}
+public record PlanResult(Plan plan, PlannerCarryOverState carryOver, Optional<Instant> again) {}

@@ -9,11 +9,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
  * @param running the registry and settings that it was made from
  * @param undecided whether a backend waits for its first check
  * @param byTime whether only the passing of time called for it
- * @param lookedAt when the plan's inputs were read
+ * @param readAt when the plan's inputs were read
  * @param causedAt the {@link System#nanoTime} of the first event that it answers
  */
 public record PlanToApply(
-        Plan plan, Configuration running, boolean undecided, boolean byTime, Instant lookedAt, long causedAt) {
+        Plan plan, Configuration running, boolean undecided, boolean byTime, Instant readAt, long causedAt) {
     /**
      * Returns true if both updates have the same service plans, routing and configuration, and agree on whether a first
      * check is pending.

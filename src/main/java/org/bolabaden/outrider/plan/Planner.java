@@ -30,10 +30,10 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  * input gives the same plan. The {@link ServerStateRule}s decide each service.
  */
 public final class Planner {
-    private final Sources known;
+    private final Sources sources;
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
-    private volatile PlannerCarryOverState memory = PlannerCarryOverState.NONE;
+    private volatile PlannerCarryOverState carryOver = PlannerCarryOverState.NONE;
     private final KeyedMemoizer<ServiceName, ServicePlanResult> pools = new KeyedMemoizer<>();
 
     /**
@@ -41,7 +41,7 @@ public final class Planner {
      *
      * @param nextPlan draws the next plan's number, before anything else is read
      * @param routed the last routing decision
-     * @param board the health of each backend
+     * @param health the health of each backend
      * @param primaries the primary of each service that has one
      * @param drained returns the drains in force, after ending those that have expired
      * @param overdue reports deferred events that are due, and returns when to look again; empty if only after a change
@@ -51,7 +51,7 @@ public final class Planner {
     public record Sources(
             LongSupplier nextPlan,
             Supplier<Routed> routed,
-            HealthTracker board,
+            HealthTracker health,
             Supplier<Map<ServiceName, Primary>> primaries,
             Function<Instant, Drains> drained,
             Function<Instant, Optional<Instant>> overdue,
@@ -70,10 +70,10 @@ public final class Planner {
      *
      * @param again empty: never
      */
-    public record Made(PlanToApply change, Optional<Instant> again) {}
+    public record Made(PlanToApply update, Optional<Instant> again) {}
 
-    public Planner(Sources known, InstantSource clock) {
-        this.known = known;
+    public Planner(Sources sources, InstantSource clock) {
+        this.sources = sources;
         this.clock = clock;
     }
 
@@ -85,36 +85,38 @@ public final class Planner {
      * @param causedAt the {@link System#nanoTime} of the first event that it answers
      */
     public synchronized Made make(boolean byTime, long causedAt) {
-        Instant lookedAt = clock.instant();
-        long sequence = known.nextPlan().getAsLong();
-        Routed routed = known.routed().get();
+        Instant readAt = clock.instant();
+        long sequence = sources.nextPlan().getAsLong();
+        Routed routed = sources.routed().get();
         Configuration running = routed.running();
-        Map<BackendId, BackendHealthForPlanning> held = new HashMap<>();
-        OutlierDetectionResult outliers = known.outliers().get();
-        known.board().snapshot().forEach((id, health) -> held.put(id, BackendHealthForPlanning.of(health)));
+        Map<BackendId, BackendHealthForPlanning> healthByBackend = new HashMap<>();
+        OutlierDetectionResult outliers = sources.outliers().get();
+        sources.health()
+                .snapshot()
+                .forEach((id, health) -> healthByBackend.put(id, BackendHealthForPlanning.of(health)));
         Instant now = clock.instant();
-        Drains drains = known.drained().apply(now);
+        Drains drains = sources.drained().apply(now);
         PlanResult decision = plan(
                 sequence,
                 new PlanInput(
                         running.registry(),
                         running.settings().healthChecks().pool(),
-                        held,
-                        known.primaries().get(),
+                        healthByBackend,
+                        sources.primaries().get(),
                         drains,
                         outliers,
-                        known.leftToHaproxy().get(),
-                        memory,
+                        sources.leftToHaproxy().get(),
+                        carryOver,
                         now),
                 pools);
-        memory = decision.memory();
-        Optional<Instant> again = Stream.of(decision.again(), known.overdue().apply(now))
+        carryOver = decision.carryOver();
+        Optional<Instant> again = Stream.of(decision.again(), sources.overdue().apply(now))
                 .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder());
         boolean undecided = running.registry().services().values().stream()
                 .filter(Planner::dependsOnChecks)
                 .flatMap(service -> service.backends().stream())
-                .map(backend -> held.get(backend.id()))
+                .map(backend -> healthByBackend.get(backend.id()))
                 .anyMatch(one -> one == null || one.verdict().status() == BackendVerdict.Status.UNVERIFIED);
         return new Made(
                 new PlanToApply(
@@ -122,7 +124,7 @@ public final class Planner {
                         running,
                         undecided,
                         byTime,
-                        lookedAt,
+                        readAt,
                         causedAt),
                 again);
     }
@@ -152,10 +154,10 @@ public final class Planner {
         Set<ServiceName> panic = new HashSet<>();
         Set<BackendId> drained = new HashSet<>();
         Map<BackendId, Instant> undrained = new HashMap<>();
-        EventMutingRules silences = new EventMutingRules(input.registry(), input.drains(), input::alive, input.now());
+        EventMutingRules muting = new EventMutingRules(input.registry(), input.drains(), input::alive, input.now());
         Stream.Builder<Instant> again = Stream.builder();
         input.registry().services().forEach((name, service) -> {
-            Supplier<ServicePlanResult> anew = () -> ServicePlanResult.of(service, input, muted(service, silences));
+            Supplier<ServicePlanResult> anew = () -> ServicePlanResult.of(service, input, muted(service, muting));
             ServicePlanResult pool = ServicePlanResult.inputs(service, input)
                     .map(inputs -> last.of(name, inputs, anew))
                     .orElseGet(anew);
@@ -180,12 +182,12 @@ public final class Planner {
                 again.build().min(Comparator.naturalOrder()));
     }
 
-    private static Map<BackendId, String> muted(Service service, EventMutingRules silences) {
-        Optional<String> all = silences.reason(service);
+    private static Map<BackendId, String> muted(Service service, EventMutingRules muting) {
+        Optional<String> all = muting.reason(service);
         Map<BackendId, String> muted = new HashMap<>();
         service.backends()
                 .forEach(backend ->
-                        all.or(() -> silences.own(service, backend)).ifPresent(why -> muted.put(backend.id(), why)));
+                        all.or(() -> muting.own(service, backend)).ifPresent(why -> muted.put(backend.id(), why)));
         return muted;
     }
 }

@@ -30,11 +30,11 @@ public final class PlannerThread implements AutoCloseable {
     private static final long MAX_REST_NANOS = 500_000_000;
     // After this long, the planner counts as stuck. A plan takes at most a tenth of a second unless the machine is
     // overloaded.
-    private static final Duration MAX_TURN = Duration.ofSeconds(30);
+    private static final Duration MAX_ITERATION = Duration.ofSeconds(30);
     private static final Duration LAST_PLAN = Duration.ofSeconds(1);
 
     // The minimum time between two plans that only the passing of time calls for.
-    static final Duration PACE = Duration.ofSeconds(1);
+    static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();
     private final PeriodicWorker worker;
@@ -67,10 +67,10 @@ public final class PlannerThread implements AutoCloseable {
         this.make = make;
         worker = new PeriodicWorker(
                 "planner",
-                MAX_TURN,
+                MAX_ITERATION,
                 Duration.ZERO,
                 LAST_PLAN,
-                this::turn,
+                this::iterate,
                 // After an unexpected exception the last plan stays in force, and the next request makes a new one.
                 fault -> events.emit(Event.error("planner_fault").reason(fault.toString())));
     }
@@ -104,7 +104,7 @@ public final class PlannerThread implements AutoCloseable {
         return worker.heartbeat();
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         ReplanRequest request = next.getAndSet(null);
         if (request == null) {
             Duration left = untilDue();
@@ -112,7 +112,7 @@ public final class PlannerThread implements AutoCloseable {
                 return left;
             }
             due = Optional.empty();
-            nextByTime = Deadline.after(PACE);
+            nextByTime = Deadline.after(MIN_INTERVAL);
             request = ReplanRequest.ofTime();
         }
         long began = System.nanoTime();
@@ -120,7 +120,7 @@ public final class PlannerThread implements AutoCloseable {
         long took = System.nanoTime() - began;
         // A single change is often followed by one more, such as a new backend's first verdict, which shall not wait.
         boolean inBurst = !burstEnd.hasPassed();
-        burstEnd = Deadline.after(PACE);
+        burstEnd = Deadline.after(MIN_INTERVAL);
         if (took >= COSTLY_NANOS && inBurst) {
             Thread.sleep(Duration.ofNanos(Math.min(REST * took, MAX_REST_NANOS)));
         }
@@ -132,9 +132,9 @@ public final class PlannerThread implements AutoCloseable {
      * delay if the clock is set forward or the machine is suspended.
      */
     private Duration untilDue() {
-        Duration left = due.map(Due::left).orElse(MAX_TURN);
+        Duration left = due.map(Due::left).orElse(MAX_ITERATION);
         Duration rest = nextByTime.remaining();
-        return Collections.min(List.of(MAX_TURN, Collections.max(List.of(left, rest))));
+        return Collections.min(List.of(MAX_ITERATION, Collections.max(List.of(left, rest))));
     }
 
     /** Waits for the present plan to finish, and makes no more. */

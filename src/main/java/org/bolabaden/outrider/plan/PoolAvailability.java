@@ -31,14 +31,14 @@ record PoolAvailability(
         Optional<String> panic) {
 
     static PoolAvailability of(Service service, PlanInput input) {
-        DrainedBackends.Wishes wishes = DrainedBackends.Wishes.of(service, input);
+        DrainedBackends.Requests requests = DrainedBackends.Requests.of(service, input);
         boolean heldServe = service.backends().stream()
                 .noneMatch(backend -> input.status(service, backend) == Status.UP
                         && backend.weight().value() > 0
-                        && !wishes.forced(backend));
+                        && !requests.forced(backend));
         Predicate<Backend> able = backend -> isAble(input.status(service, backend), heldServe);
         DrainedBackends drains =
-                wishes.granted(service, able.and(backend -> backend.weight().value() > 0));
+                requests.granted(service, able.and(backend -> backend.weight().value() > 0));
         List<Backend> expected =
                 service.backends().stream().filter(one -> !drains.isAway(one)).toList();
         List<Backend> serving = expected.stream().filter(able).toList();

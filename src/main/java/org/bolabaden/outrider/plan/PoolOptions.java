@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.verdicts.HealthVerdictReason;
  * @param countedApart Traefik counts the requests of each server apart
  * @param connectOnly a proxy's health check only connects, because ours has never passed
  * @param patient a proxy's health check must not take out a busy server
- * @param unusualAnswer a server passes with a status that Traefik takes for a failure, such as 401
+ * @param unusualStatus a server passes with a status that Traefik takes for a failure, such as 401
  */
 public record PoolOptions(
         boolean shared,
@@ -23,7 +23,7 @@ public record PoolOptions(
         boolean countedApart,
         boolean connectOnly,
         boolean patient,
-        boolean unusualAnswer) {
+        boolean unusualStatus) {
     public static final PoolOptions NONE = new PoolOptions(false, false, false, false, false, false, false);
 
     static PoolOptions of(PoolAvailability pool) {
@@ -42,6 +42,6 @@ public record PoolOptions(
                 outliers.countedApart().contains(name),
                 ready.stream().anyMatch(server -> server.isUpBy(HealthVerdictReason.NEVER_PASSED)),
                 ready.stream().anyMatch(server -> server.isUpBy(HealthVerdictReason.BUSY)),
-                ready.stream().anyMatch(server -> pool.input().answer(server.backend()) >= 400));
+                ready.stream().anyMatch(server -> pool.input().httpStatus(server.backend()) >= 400));
     }
 }

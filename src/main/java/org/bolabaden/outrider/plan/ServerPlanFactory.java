@@ -12,11 +12,11 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
 
     ServerPlan block() {
-        return plan(Admin.MAINT, ServerStateChangeOptions.out(server, Order.BLOCK), finding());
+        return plan(Admin.MAINT, ServerStateChangeOptions.out(server, Order.BLOCK), reason());
     }
 
     ServerPlan omit() {
-        return plan(Admin.MAINT, ServerStateChangeOptions.out(server, Order.OMIT), finding());
+        return plan(Admin.MAINT, ServerStateChangeOptions.out(server, Order.OMIT), reason());
     }
 
     ServerPlan drain() {
@@ -48,7 +48,7 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
     }
 
     ServerPlan serveInPanic() {
-        return ready("serves as if it were up, since " + server.pool().panic().orElse("") + "; " + finding());
+        return ready("serves as if it were up, since " + server.pool().panic().orElse("") + "; " + reason());
     }
 
     /**
@@ -57,7 +57,7 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
      */
     ServerPlan takeOut() {
         PoolAvailability pool = server.pool();
-        ServerPlan out = plan(Admin.MAINT, ServerStateChangeOptions.out(server), finding());
+        ServerPlan out = plan(Admin.MAINT, ServerStateChangeOptions.out(server), reason());
         if (pool.panic().isPresent() && server.backend().local() && pool.peerServes()) {
             out = out.because("stays out despite panic mode, because a healthy remote backend serves");
         }
@@ -73,7 +73,7 @@ record ServerPlanFactory(ServerStateRuleInput server, ServerStateRule rule) {
         return plan(Admin.READY, ServerStateChangeOptions.ready(server, rule), why + refused);
     }
 
-    private String finding() {
+    private String reason() {
         return server.word() + ": " + server.evidence()
                 + (server.isOnlyWatched()
                         ? "; Outrider does not take it out, so it has clients for as long as HAProxy keeps it"

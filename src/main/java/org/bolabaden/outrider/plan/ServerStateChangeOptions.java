@@ -87,7 +87,7 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
     private static boolean isPassedOver(ServerStateRuleInput server) {
         return server.isAway()
                 || server.isHeld()
-                || GATEWAY_ERRORS.contains(server.pool().input().answer(server.backend()))
+                || GATEWAY_ERRORS.contains(server.pool().input().httpStatus(server.backend()))
                 || server.is(verdict -> verdict.rule() == HealthVerdictReason.FALL
                         || verdict.evidence()
                                 .lastFailure()

@@ -94,7 +94,7 @@ record ServerStateRuleInput(PoolAvailability pool, Backend backend, Status statu
 
     /** Describes the drain or window that asks for the backend to be out, whether or not that is granted. */
     Optional<String> drain() {
-        return pool.drains().wished(backend);
+        return pool.drains().requested(backend);
     }
 
     boolean is(Predicate<BackendVerdict> test) {

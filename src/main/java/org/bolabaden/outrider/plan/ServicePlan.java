@@ -17,16 +17,16 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
  * @param servers one for each backend, in the registry's order
  * @param panic why its verdicts are not believed; empty if they are
  * @param muted the reason for each backend whose events are muted
- * @param exclusive whether at most one server may have sessions, so that those of all others are cut
+ * @param singlePrimary whether at most one server may have sessions, so that those of all others are cut
  */
 public record ServicePlan(
         Service service,
         List<ServerPlan> servers,
         Optional<String> panic,
         Map<BackendId, String> muted,
-        boolean exclusive,
+        boolean singlePrimary,
         PoolOptions options)
-        implements BackendsInRotation.Members {
+        implements BackendsInRotation.Pool {
     public ServicePlan {
         servers = List.copyOf(servers);
         muted = Map.copyOf(muted);
@@ -38,13 +38,13 @@ public record ServicePlan(
             List<ServerPlan> servers,
             Optional<String> panic,
             Map<BackendId, String> muted,
-            boolean exclusive) {
-        this(service, servers, panic, muted, exclusive, PoolOptions.NONE);
+            boolean singlePrimary) {
+        this(service, servers, panic, muted, singlePrimary, PoolOptions.NONE);
     }
 
     /** Returns a copy with these servers. */
     public ServicePlan with(List<ServerPlan> others) {
-        return new ServicePlan(service, others, panic, muted, exclusive, options);
+        return new ServicePlan(service, others, panic, muted, singlePrimary, options);
     }
 
     public boolean hasLoweredWeight() {

@@ -37,7 +37,8 @@ record ServicePlanResult(
             WeightReductionRules.undrained(pool, backend.id()).ifPresent(since -> back.put(backend.id(), since));
         }
         return new ServicePlanResult(
-                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive(), PoolOptions.of(pool)),
+                new ServicePlan(
+                        service, servers, pool.panic(), muted, service.hasSingleActiveBackend(), PoolOptions.of(pool)),
                 WeightReductionRules.nextStep(pool, servers),
                 pool.drains().drained(),
                 back);
@@ -63,25 +64,25 @@ record ServicePlanResult(
         inputs.add(input.leftToHaproxy().contains(service.name()));
         inputs.add(input.before().panic().contains(service.name()));
         for (Backend backend : service.backends()) {
-            Optional<BackendHealthForPlanning> held = input.held(backend);
-            if (held.isEmpty() || changesWithTime(backend, held.get(), input)) {
+            Optional<BackendHealthForPlanning> health = input.health(backend);
+            if (health.isEmpty() || changesWithTime(backend, health.get(), input)) {
                 return Optional.empty();
             }
-            inputs.add(held.get().verdict());
-            inputs.add(held.get().response());
+            inputs.add(health.get().verdict());
+            inputs.add(health.get().httpStatus());
             inputs.add(input.ejection(backend));
             inputs.add(input.drain(service, backend));
         }
         return Optional.of(inputs);
     }
 
-    private static boolean changesWithTime(Backend backend, BackendHealthForPlanning held, PlanInput input) {
+    private static boolean changesWithTime(Backend backend, BackendHealthForPlanning health, PlanInput input) {
         Optional<Duration> slowStart = input.rules().slowStart();
         return !MaintenanceWindowLookup.ofNode(input.registry(), backend).isEmpty()
                 || input.before().drained().contains(backend.id())
                 || input.before().undrained().containsKey(backend.id())
                 || (slowStart.isPresent()
-                        && held.recovered().isPresent()
-                        && input.now().isBefore(held.recovered().get().plus(slowStart.get())));
+                        && health.recovered().isPresent()
+                        && input.now().isBefore(health.recovered().get().plus(slowStart.get())));
     }
 }

@@ -22,18 +22,17 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * primary} would keep a newly promoted replica out. A primary that is held or not checked yet serves for the same
  * reason.
  */
-record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
+record SinglePrimaryPlanner(Service service, PlanInput input) {
     /** Returns the backend's plan. At most one is ready, except at the start, while the primary is still unknown. */
-    static ServerPlan of(ServerPlanFactory decision) {
-        PoolAvailability pool = decision.server().pool();
-        SinglePrimaryPlanner plan = new SinglePrimaryPlanner(pool.service(), pool.input());
-        return plan.drained(plan.server(
-                decision.server().backend(), pool.input().primary(pool.service().name())));
+    static ServerPlan of(ServerPlanFactory factory) {
+        PoolAvailability pool = factory.server().pool();
+        SinglePrimaryPlanner planner = new SinglePrimaryPlanner(pool.service(), pool.input());
+        return planner.drained(planner.server(
+                factory.server().backend(), pool.input().primary(pool.service().name())));
     }
 
     private ServerPlan drained(ServerPlan server) {
-        return circumstances
-                .drain(service, server.backend())
+        return input.drain(service, server.backend())
                 .map(drain -> server.admin() != Admin.READY
                         ? server.because(drain.toString())
                         : drain.forced()
@@ -68,8 +67,7 @@ record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
     }
 
     private ServerPlan ready(Backend backend, String reason) {
-        return plan(
-                backend, Admin.READY, reason, circumstances.alive(backend.id()) ? Order.APPLY : Order.SERVE_AS_IF_UP);
+        return plan(backend, Admin.READY, reason, input.alive(backend.id()) ? Order.APPLY : Order.SERVE_AS_IF_UP);
     }
 
     private ServerPlan plan(Backend backend, Admin admin, String reason, Order order) {
@@ -77,7 +75,7 @@ record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
                 backend,
                 admin,
                 Role.ACTIVE,
-                circumstances.address(backend),
+                input.address(backend),
                 ServerStateRule.PRIMARY,
                 reason,
                 ServerStateChangeOptions.of(order));
@@ -91,7 +89,7 @@ record SinglePrimaryPlanner(Service service, PlanInput circumstances) {
     }
 
     private Optional<BackendVerdict> down(Backend backend) {
-        return circumstances.verdict(backend).filter(verdict -> verdict.status() == Status.DOWN);
+        return input.verdict(backend).filter(verdict -> verdict.status() == Status.DOWN);
     }
 
     private static String name(Primary.Offered offered) {

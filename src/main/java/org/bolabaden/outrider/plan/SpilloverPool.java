@@ -25,13 +25,13 @@ public record SpilloverPool(String name, HopRouterSettings router, List<Server> 
     /** Returns the service's pools, one for each scheme. A service that has not shared its clients lately has none. */
     public static Stream<SpilloverPool> of(ServicePlan plan, HopConfig hopConfig) {
         ServiceName service = plan.service().name();
-        if (!hopConfig.waysBack().containsKey(service) || !plan.options().sharedLately()) {
+        if (!hopConfig.returnPaths().containsKey(service) || !plan.options().sharedLately()) {
             return Stream.empty();
         }
         return plan.service().route().stream()
-                .flatMap(route -> route.variants().stream())
+                .flatMap(route -> route.routers().stream())
                 .filter(router -> router.hopKind() != HopRouterSettings.HopKind.HEADERS)
-                .flatMap(router -> hopConfig.wayBack(service, router.scheme()).stream()
+                .flatMap(router -> hopConfig.returnPath(service, router.scheme()).stream()
                         .map(own -> new SpilloverPool(
                                 HopBackendNames.ofShare(service, router.scheme()),
                                 router,

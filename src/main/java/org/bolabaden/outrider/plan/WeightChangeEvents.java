@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class WeightChangeEvents {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private Map<BackendId, Told> told = Map.of();
+    private Map<BackendId, Reported> reported = Map.of();
 
-    private record Told(int weight, int lowest, Instant at) {
+    private record Reported(int weight, int lowest, Instant at) {
         boolean isOutdatedBy(int now, Instant time) {
             boolean rested = Duration.between(at, time).abs().compareTo(PAUSE) >= 0;
             return now != weight && (2 * now <= lowest || (rested && (2 * now <= weight || now >= 2 * weight)));
@@ -33,14 +33,15 @@ final class WeightChangeEvents {
 
     /** Returns the events for a plan that is in force. A server that goes out has an event of its own. */
     List<Event> after(Plan plan, Supplier<BackendsReceivingTraffic> proxies, Instant now) {
-        Set<ServiceName> open = told.keySet().stream().map(BackendId::service).collect(Collectors.toSet());
+        Set<ServiceName> open =
+                reported.keySet().stream().map(BackendId::service).collect(Collectors.toSet());
         List<ServicePlan> pools = plan.services().values().stream()
                 .filter(pool ->
                         pool.hasLoweredWeight() || open.contains(pool.service().name()))
                 .toList();
         BackendsReceivingTraffic real = pools.isEmpty() ? BackendsReceivingTraffic.SILENT : proxies.get();
-        Map<BackendId, Told> before = told;
-        told = new HashMap<>();
+        Map<BackendId, Reported> before = reported;
+        reported = new HashMap<>();
         List<Event> events = new ArrayList<>();
         for (ServicePlan pool : pools) {
             BackendsReceivingTraffic.Served served = real.served(pool);
@@ -65,22 +66,27 @@ final class WeightChangeEvents {
     }
 
     private Optional<Event> follow(
-            ServerPlan server, BackendsReceivingTraffic.Weights weights, int others, @Nullable Told last, Instant now) {
+            ServerPlan server,
+            BackendsReceivingTraffic.Weights weights,
+            int others,
+            @Nullable Reported last,
+            Instant now) {
         BackendId id = server.backend().id();
         if (server.share().isEmpty()) {
             return Optional.ofNullable(last)
                     .map(was -> event(id, was.weight(), weights.now(), "it has its full weight again"));
         }
         if (last != null && !last.isOutdatedBy(weights.now(), now)) {
-            told.put(id, last);
+            reported.put(id, last);
             return Optional.empty();
         }
         if (last == null && weights.now() == weights.written()) {
             return Optional.empty();
         }
-        told.put(
+        reported.put(
                 id,
-                new Told(weights.now(), last == null ? weights.now() : Math.min(last.lowest(), weights.now()), now));
+                new Reported(
+                        weights.now(), last == null ? weights.now() : Math.min(last.lowest(), weights.now()), now));
         String scale = others > weights.written() ? "; the pool's highest weight is " + others : "";
         return Optional.of(event(
                 id,

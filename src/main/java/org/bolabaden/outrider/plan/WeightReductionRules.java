@@ -78,7 +78,7 @@ final class WeightReductionRules {
         return needed
                 ? Optional.empty()
                 : Stream.of(
-                                input.held(backend).flatMap(BackendHealthForPlanning::recovered),
+                                input.health(backend).flatMap(BackendHealthForPlanning::recovered),
                                 undrained(pool, backend.id()))
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder());

@@ -18,18 +18,18 @@ record CertificateStages(
             StageContext context,
             ConfigurationStages configuration,
             Optional<HaproxySyncStage> haproxy,
-            CircularDependencyCallbacks later) {
+            CircularDependencyCallbacks callbacks) {
         PeerReportTracker peers = configuration.peers();
-        AcmeServerClock authorityClock = new AcmeServerClock(context.clock());
+        AcmeServerClock caClock = new AcmeServerClock(context.clock());
         CertificateSyncStage shared = new CertificateSyncStage(
                 new PeerSecretsFetcher(context.vertx(), peers, configuration::settings),
                 configuration.files(),
                 () -> haproxy.flatMap(HaproxySyncStage::actual)
                         .map(actual -> actual.worker().pid()),
                 peers::publishSoon,
-                later::onCertificates,
+                callbacks::onCertificates,
                 context.events(),
-                authorityClock);
+                caClock);
         CertificateOrderingStage orders = new CertificateOrderingStage(
                 shared,
                 new PeerAcmeAccountVerifier(account -> peers.token()
@@ -38,9 +38,9 @@ record CertificateStages(
                 configuration.poller()::running,
                 configuration.files(),
                 context.stateDirectory(),
-                context.readers(),
+                context.httpVertx(),
                 context.events(),
-                authorityClock);
+                caClock);
         ProxyCertificateInventory served = new ProxyCertificateInventory(shared, context.events(), context.clock());
         return new CertificateStages(shared, orders, served);
     }

@@ -21,12 +21,12 @@ import org.bolabaden.outrider.report.stages.Stages;
 final class CircularDependencyCallbacks {
     private final Supplier<Stages> stages;
     private final Supplier<HealthCheckStages> checks;
-    private final StageLifecycle running;
+    private final StageLifecycle lifecycle;
 
-    CircularDependencyCallbacks(Supplier<Stages> stages, Supplier<HealthCheckStages> checks, StageLifecycle running) {
+    CircularDependencyCallbacks(Supplier<Stages> stages, Supplier<HealthCheckStages> checks, StageLifecycle lifecycle) {
         this.stages = stages;
         this.checks = checks;
-        this.running = running;
+        this.lifecycle = lifecycle;
     }
 
     PeerReportTracker.Inputs peerInputs() {
@@ -34,24 +34,24 @@ final class CircularDependencyCallbacks {
                 () -> stages().report(),
                 () -> stages().discovery().running(),
                 () -> stages().drains().inForce(),
-                () -> stages().editions().edition(),
+                () -> stages().replication().version(),
                 () -> checks.get().sharing(),
                 service -> stages().primaries().offeredAt(service, stages().services()));
     }
 
-    PeerReportTracker.Followers peerFollowers() {
-        return new PeerReportTracker.Followers(
+    PeerReportTracker.Listeners peerListeners() {
+        return new PeerReportTracker.Listeners(
                 () -> stages().planner().replan(),
-                this::onOffers,
-                () -> stages().certificates().heard(),
-                running::followMembership);
+                this::onPeerRoutes,
+                () -> stages().certificates().peersChanged(),
+                lifecycle::followMembership);
     }
 
-    RoutingDecisionLoop.Followers routingFollowers(PeerReportTracker peers) {
-        return new RoutingDecisionLoop.Followers(
-                running::follow,
+    RoutingDecisionLoop.Listeners routingListeners(PeerReportTracker peers) {
+        return new RoutingDecisionLoop.Listeners(
+                lifecycle::follow,
                 peers::publishSoon,
-                () -> checks.get().watch().follow(),
+                () -> checks.get().redundantChecks().follow(),
                 backend -> engine().probeSoon(backend));
     }
 
@@ -72,11 +72,11 @@ final class CircularDependencyCallbacks {
     }
 
     void onCertificates() {
-        stages().orderer().changed();
+        stages().certificateOrders().changed();
     }
 
     void onCommit() {
-        running.reload(false);
+        lifecycle.reload(false);
     }
 
     Optional<BackendVerdict> verdict(BackendId backend) {
@@ -88,14 +88,14 @@ final class CircularDependencyCallbacks {
                 .ifPresent(export -> export.judged(
                         change, stages().health().of(change.backend().id()).flatMap(BackendHealth::last)));
         stages().healthEvents().changed(change);
-        stages().discovery().heard();
+        stages().discovery().wake();
         stages().peers().publishSoon();
         stages().planner().replan();
     }
 
-    private void onOffers() {
-        stages().discovery().heard();
-        checks.get().watch().heard();
+    private void onPeerRoutes() {
+        stages().discovery().wake();
+        checks.get().redundantChecks().onReports();
     }
 
     private Stages stages() {

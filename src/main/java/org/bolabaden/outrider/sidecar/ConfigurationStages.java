@@ -51,15 +51,15 @@ record ConfigurationStages(
             StageContext context,
             SidecarLaunchInputs launch,
             Optional<LoadedRegistry> read,
-            CircularDependencyCallbacks later)
+            CircularDependencyCallbacks callbacks)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
         Clock clock = context.clock();
-        GitPollingStage distribution = new GitPollingStage(launch.directory, state, later::onCommit, events, clock);
+        GitPollingStage distribution = new GitPollingStage(launch.directory, state, callbacks::onCommit, events, clock);
         RegistryHistory history = new RegistryHistory(launch.directory, state, events);
         PeerReportTracker peers = new PeerReportTracker(
-                context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
+                context.vertx(), context.settings(), callbacks.peerInputs(), callbacks.peerListeners(), events, clock);
         LocalRegistryVersion localVersion = new LocalRegistryVersion(launch.directory, state);
         RegistryChangeGuard guard =
                 new HarmfulRegistryEditGuard(localVersion, distribution::isByPeers, peers.membership()::known);
@@ -82,16 +82,16 @@ record ConfigurationStages(
         HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(registry::running);
         RoutingDecisionLoop.Inputs inputs = new RoutingDecisionLoop.Inputs(
                 haproxy::running,
-                peers::facts,
+                peers::latestReports,
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
-                decided -> TurnEligibilityEvaluator.of(decided, later::verdict, drains.inForce(), clock.instant()),
-                files::authoritiesFault,
+                decided -> TurnEligibilityEvaluator.of(decided, callbacks::verdict, drains.inForce(), clock.instant()),
+                files::caFault,
                 files,
-                later::onTraefik,
-                later::engine,
+                callbacks::onTraefik,
+                callbacks::engine,
                 state,
-                context.readers());
+                context.httpVertx());
         return new ConfigurationStages(
                 distribution,
                 localVersion,
@@ -100,7 +100,7 @@ record ConfigurationStages(
                 peers,
                 drains,
                 files,
-                new RoutingDecisionLoop(inputs, later.routingFollowers(peers), events, clock));
+                new RoutingDecisionLoop(inputs, callbacks.routingListeners(peers), events, clock));
     }
 
     TraefikPoller poller() {

@@ -25,13 +25,14 @@ final class DnsWiring {
         PeerReportTracker peers = configuration.peers();
         DrainManager drains = configuration.drains();
         return new DnsRecordsStage(
-                new DnsRecordsStage.Seams(
+                new DnsRecordsStage.NodeInputs(
                         self.value(),
                         () -> drains.inForce()
                                 .ofNode(name -> configuration.services().isSelf(name, self)),
                         () -> dead(configuration, self),
-                        () -> peers.fleet().members().size() + 1),
-                new DnsRecordsStage.Fitness(() -> belonging(peers), certificates.served()::unservedRecords, deadEdge),
+                        () -> peers.fleet().all().size() + 1),
+                new DnsRecordsStage.HealthInputs(
+                        () -> membership(peers), certificates.served()::unservedRecords, deadEdge),
                 context.vertx(),
                 System.getenv(),
                 context.events(),
@@ -54,10 +55,10 @@ final class DnsWiring {
         return lost;
     }
 
-    private static DnsRecordsStage.Belonging belonging(PeerReportTracker peers) {
-        if (peers.isAsking()) {
-            return DnsRecordsStage.Belonging.UNKNOWN;
+    private static DnsRecordsStage.Membership membership(PeerReportTracker peers) {
+        if (peers.awaitsFirstPolls()) {
+            return DnsRecordsStage.Membership.UNKNOWN;
         }
-        return peers.membership().isRemoved() ? DnsRecordsStage.Belonging.REMOVED : DnsRecordsStage.Belonging.MEMBER;
+        return peers.membership().isRemoved() ? DnsRecordsStage.Membership.REMOVED : DnsRecordsStage.Membership.MEMBER;
     }
 }

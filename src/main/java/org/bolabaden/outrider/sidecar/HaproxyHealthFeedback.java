@@ -32,13 +32,13 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     private static final Logger LOG = Logger.getLogger(HaproxyHealthFeedback.class);
 
     private final Supplier<Stages> stages;
-    private final HealthCheckStages checking;
+    private final HealthCheckStages checkStages;
     private final HaproxyMetrics metrics;
     private boolean stateRead;
 
-    HaproxyHealthFeedback(Supplier<Stages> stages, HealthCheckStages checking, HaproxyMetrics metrics) {
+    HaproxyHealthFeedback(Supplier<Stages> stages, HealthCheckStages checkStages, HaproxyMetrics metrics) {
         this.stages = stages;
-        this.checking = checking;
+        this.checkStages = checkStages;
         this.metrics = metrics;
     }
 
@@ -83,7 +83,7 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
      */
     long onFirstSeen(ActualState actual) {
         // Check the outputs again: HAProxy may have started with one that was just being replaced.
-        stages.get().outputs().look();
+        stages.get().outputs().renderSoon();
         if (!adopt(actual)) {
             return 0;
         }
@@ -106,10 +106,10 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
                         && stages.get().health().busy().contains(backend))) {
             metrics.suspected(signal);
             if (signal == PassiveCheckSignal.CONNECT_ERRORS) {
-                checking.followed().connectionFailed(backend);
-                checking.falls().connectionFailed(backend);
+                checkStages.followed().connectionFailed(backend);
+                checkStages.markDowns().connectionFailed(backend);
             }
-            checking.engine().suspect(backend, checks.consecutiveFailures(), checks.succession());
+            checkStages.engine().suspect(backend, checks.consecutiveFailures(), checks.succession());
         }
     }
 
@@ -121,10 +121,10 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     @Override
     public void counted() {
         stages.get().outliers().onHaproxyRead();
-        checking.falls().refusingLoad(stages.get().outliers().refusingLoad());
+        checkStages.markDowns().refusingLoad(stages.get().outliers().refusingLoad());
         stages.get()
                 .haproxy()
                 .flatMap(HaproxySyncStage::responses)
-                .ifPresent(counts -> checking.falls().counted(counts).forEach(checking.engine()::probeSoon));
+                .ifPresent(counts -> checkStages.markDowns().counted(counts).forEach(checkStages.engine()::probeSoon));
     }
 }

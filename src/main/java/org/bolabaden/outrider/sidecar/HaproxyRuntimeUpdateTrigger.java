@@ -25,7 +25,8 @@ class HaproxyRuntimeUpdateTrigger {
 
     @Incoming(PlanChannel.PLANS)
     void follow(PlanToApply update) {
-        stages.haproxy().ifPresent(haproxy -> haproxy.applier().submit(certain(update.plan()), update.causedAt()));
+        stages.haproxy()
+                .ifPresent(haproxy -> haproxy.reconcileLoop().submit(certain(update.plan()), update.causedAt()));
     }
 
     /**

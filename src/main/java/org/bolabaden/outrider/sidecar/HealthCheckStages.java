@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.replicas.RedisPrimaryReplicaMixDetector;
 import org.bolabaden.outrider.health.standby.StandbyFailureFilter;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.health.verdicts.ReachabilityProber;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
@@ -31,16 +31,16 @@ import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 record HealthCheckStages(
         OutboundAddressPolicy addresses,
         ProbeEngine engine,
-        RedundantCheckFilter watch,
+        RedundantCheckFilter redundantChecks,
         HealthTracker health,
         RecentCheckDurations recent,
-        ReachabilityProber witnesses,
+        ReachabilityProber reachability,
         HealthCheckDeduplicator sharing,
-        HealthCheckCounter counts,
+        HealthCheckCounter counter,
         RedisPrimaryReplicaMixDetector replicas,
         StandbyFailureFilter standbys,
         FollowedCheckFilter followed,
-        EarlyMarkDownPolicies falls) {
+        EarlyMarkDownPolicies markDowns) {
     /**
      * Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health
      * tracker.
@@ -48,55 +48,56 @@ record HealthCheckStages(
     private record Results(
             ProbeListener health,
             RecentCheckDurations recent,
-            HealthCheckCounter counts,
+            HealthCheckCounter counter,
             RedisPrimaryReplicaMixDetector replicas)
             implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
             recent.onResult(backend, result);
-            counts.judged(backend, result);
+            counter.judged(backend, result);
             replicas.checked(backend, result);
             return health.onResult(backend, result);
         }
 
         @Override
-        public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-            return health.oneMore(backend, failed);
+        public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+            return health.extraCheck(backend, failed);
         }
     }
 
     static HealthCheckStages of(
-            StageContext context, ConfigurationStages configuration, CircularDependencyCallbacks later) {
+            StageContext context, ConfigurationStages configuration, CircularDependencyCallbacks callbacks) {
         NodeSettings settings = context.settings();
-        ReachabilityProber witnesses =
-                new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
-        HealthCheckCounter counts = new HealthCheckCounter(
-                configuration::services, configuration.peers().checkNotices());
+        ReachabilityProber reachability =
+                new ReachabilityProber(context.events(), configuration::running, callbacks::health, callbacks::engine);
+        HealthCheckCounter counter = new HealthCheckCounter(
+                configuration::services, configuration.peers().probeCounts());
         HealthTracker health = new HealthTracker(
-                Judgement.of(settings.healthChecks()),
+                Settings.of(settings.healthChecks()),
                 context.clock(),
                 () -> ThreadLocalRandom.current().nextDouble(),
-                later::onVerdict,
-                witnesses,
-                later.sharedPacing().orWhileUp(configuration.discovery().view()::pace),
-                new OnDemandCheckRunner(later::engine, counts));
+                callbacks::onVerdict,
+                reachability,
+                callbacks.sharedPacing().orWhileUp(configuration.discovery().view()::minInterval),
+                new OnDemandCheckRunner(callbacks::engine, counter));
 
-        ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
+        ProbeMetrics probes = new ProbeMetrics(context.meters(), counter::sent);
         RecentCheckDurations recent = new RecentCheckDurations();
         OutboundAddressPolicy addresses = OutboundAddressPolicy.of(configuration::settings, configuration::services);
         RedisPrimaryReplicaMixDetector replicas = new RedisPrimaryReplicaMixDetector(
                 () -> configuration.registry().running().registry(),
-                backend -> later.engine().probeOnce(backend));
-        EarlyMarkDownPolicies falls = new EarlyMarkDownPolicies(health);
+                backend -> callbacks.engine().probeOnce(backend));
+        EarlyMarkDownPolicies markDowns = new EarlyMarkDownPolicies(health);
         StandbyFailureFilter standbys = new StandbyFailureFilter(
                 health::of,
-                port -> later.engine()
-                        .probePatiently(port, port.check().schedule().timeout()),
-                new Results(falls, recent, counts, replicas));
+                port -> callbacks
+                        .engine()
+                        .probeWithTimeout(port, port.check().schedule().timeout()),
+                new Results(markDowns, recent, counter, replicas));
         FollowedCheckFilter followed = new FollowedCheckFilter(standbys, context.clock());
-        RedundantCheckFilter watch = new RedundantCheckFilter(
+        RedundantCheckFilter redundantChecks = new RedundantCheckFilter(
                 configuration.discovery(),
-                later::engine,
+                callbacks::engine,
                 health,
                 followed,
                 probes,
@@ -108,19 +109,29 @@ record HealthCheckStages(
                         configuration::services,
                         settings.healthChecks().maxConcurrent(),
                         addresses),
-                watch,
+                redundantChecks,
                 context.events());
         HealthCheckDeduplicator sharing =
                 new HealthCheckDeduplicator(context.vertx(), health, engine, configuration::running);
         return new HealthCheckStages(
-                addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed,
-                falls);
+                addresses,
+                engine,
+                redundantChecks,
+                health,
+                recent,
+                reachability,
+                sharing,
+                counter,
+                replicas,
+                standbys,
+                followed,
+                markDowns);
     }
 
     /** Makes one check beside the schedule, which does not count as a client either. */
     CompletionStage<ProbeResult> probeOnce(Backend backend, Backend request) {
         return engine.probeOnce(request).thenApply(result -> {
-            counts.sent(backend, result);
+            counter.sent(backend, result);
             return result;
         });
     }
@@ -128,7 +139,7 @@ record HealthCheckStages(
     /** Takes what HAProxy says of its servers. */
     void reported(Map<BackendId, HaproxyServerReport> reports) {
         standbys.reported(reports, Instant.now());
-        health.checkedByUsersHaproxy(falls.reported(reports));
+        health.checkedByUsersHaproxy(markDowns.reported(reports));
         followed.reported(reports).forEach(engine::probeSoon);
     }
 }

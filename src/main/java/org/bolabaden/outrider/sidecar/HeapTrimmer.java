@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.process.NativeImageDetector;
  * that has hardly grown. Thread-safe.
  */
 final class HeapTrimmer implements Stage {
-    static final Duration CALM = Duration.ofSeconds(2);
+    static final Duration SETTLE_TIME = Duration.ofSeconds(2);
     private static final Duration WITHOUT_CHANGES = Duration.ofMinutes(1);
     private static final long MIN_GROWTH = 4 << 20;
     private static final int GROWTH_DIVISOR = 3;
@@ -20,14 +20,14 @@ final class HeapTrimmer implements Stage {
     private final LongSupplier nanoTime;
     private final LongSupplier usedBytes;
     private final Runnable collect;
-    private volatile long nextLook;
+    private volatile long nextCheck;
     private volatile long liveBytes;
 
     HeapTrimmer(LongSupplier nanoTime, LongSupplier usedBytes, Runnable collect) {
         this.nanoTime = nanoTime;
         this.usedBytes = usedBytes;
         this.collect = collect;
-        this.nextLook = nanoTime.getAsLong() + WITHOUT_CHANGES.toNanos();
+        this.nextCheck = nanoTime.getAsLong() + WITHOUT_CHANGES.toNanos();
     }
 
     /** Returns the trimmer of this process. On a JVM it does nothing, because that keeps its heap anyway. */
@@ -41,16 +41,16 @@ final class HeapTrimmer implements Stage {
 
     @Override
     public void configure(Configuration running) {
-        nextLook = nanoTime.getAsLong() + CALM.toNanos();
+        nextCheck = nanoTime.getAsLong() + SETTLE_TIME.toNanos();
     }
 
     /** Returns true once if the heap is to be trimmed now. */
     boolean isDue() {
         long now = nanoTime.getAsLong();
-        if (now - nextLook < 0) {
+        if (now - nextCheck < 0) {
             return false;
         }
-        nextLook = now + WITHOUT_CHANGES.toNanos();
+        nextCheck = now + WITHOUT_CHANGES.toNanos();
         return usedBytes.getAsLong() - liveBytes > Math.max(MIN_GROWTH, liveBytes / GROWTH_DIVISOR);
     }
 

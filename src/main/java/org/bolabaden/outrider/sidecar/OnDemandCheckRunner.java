@@ -29,7 +29,7 @@ record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter coun
         if (!isWritten(backend) || backend.check() instanceof HealthCheckDefinition.Exec) {
             return CompletableFuture.completedFuture(false);
         }
-        return engine.get().probePatiently(backend, timeout).thenApply(result -> {
+        return engine.get().probeWithTimeout(backend, timeout).thenApply(result -> {
             counts.sent(backend, result);
             return result.passed();
         });

@@ -29,7 +29,7 @@ class OutputUpdateTrigger {
             return;
         }
         stages.outputs()
-                .submit(new OutputUpdateLoop.Wanted(
+                .submit(new OutputUpdateLoop.Input(
                         update.running().settings(),
                         update.running().registry().version(),
                         stages.actual()

@@ -39,7 +39,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 /** Sets up the {@link OutputUpdater} with the same checks for the sidecar and for commands. */
 public final class OutputUpdaterFactory {
     // The master's deadline is that of a whole reload, since HAProxy 3.x answers only once the new worker has started.
-    private static final Duration MASTER_DEADLINE = HaproxyReload.DEFAULT_LIMIT;
+    private static final Duration MASTER_DEADLINE = HaproxyReload.DEFAULT_TIMEOUT;
 
     private OutputUpdaterFactory() {}
 
@@ -47,17 +47,17 @@ public final class OutputUpdaterFactory {
     public static OutputUpdater outputs(
             NodeSettings settings,
             Optional<HaproxySyncStage> stage,
-            Runnable lateVerdict,
+            Runnable onLateResult,
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
             LiveRouterPlanner routerPlanner) {
         ProcessRunner runner = new ProcessRunner();
-        Optional<HaproxyReconcileLoop> applier = stage.map(HaproxySyncStage::applier);
+        Optional<HaproxyReconcileLoop> reconcileLoop = stage.map(HaproxySyncStage::reconcileLoop);
         ReloadStrategy reload = new HaproxyReload(
                 settings.haproxy().socket().map(RuntimeSocket::new),
                 settings.haproxy().masterSocket().map(socket -> new MasterSocket(socket, MASTER_DEADLINE)),
-                applier,
+                reconcileLoop,
                 runner,
                 outcome -> {
                     haproxy.reloaded(outcome);
@@ -69,7 +69,7 @@ public final class OutputUpdaterFactory {
                                 .took(live.took()));
                     }
                 },
-                HaproxyReload.DEFAULT_LIMIT);
+                HaproxyReload.DEFAULT_TIMEOUT);
         return new OutputUpdater(
                 new Renderer(),
                 store(settings, events),
@@ -80,8 +80,8 @@ public final class OutputUpdaterFactory {
                                         new ForwardAuthScriptWriter(),
                                         HaproxyCertificateDirectory.check(),
                                         configurationCheck(settings, runner),
-                                        new BindAddressAvailabilityCheck(() -> worker(applier))),
-                                new TemplateEnvironment(() -> worker(applier), events)),
+                                        new BindAddressAvailabilityCheck(() -> worker(reconcileLoop))),
+                                new TemplateEnvironment(() -> worker(reconcileLoop), events)),
                         ProxyKind.TRAEFIK,
                         new DynamicConfigurationCheck(routerPlanner::dialect, routerPlanner::named)),
                 Map.of(
@@ -91,7 +91,7 @@ public final class OutputUpdaterFactory {
                                         reload, stage.get().requests())
                                 : reload),
                 runner,
-                lateVerdict,
+                onLateResult,
                 events,
                 metrics);
     }
@@ -110,9 +110,9 @@ public final class OutputUpdaterFactory {
     }
 
     /** Makes a stopped command kill the user's commands that it started. The sidecar has a shutdown of its own. */
-    private static OutputUpdater endingWithUs(OutputUpdater outputs) {
-        Runtime.getRuntime().addShutdownHook(new Thread(outputs::close, "outputs-close"));
-        return outputs;
+    private static OutputUpdater endingWithUs(OutputUpdater updater) {
+        Runtime.getRuntime().addShutdownHook(new Thread(updater::close, "outputs-close"));
+        return updater;
     }
 
     /**
@@ -143,15 +143,15 @@ public final class OutputUpdaterFactory {
                 new RenderMetrics(new SimpleMeterRegistry())));
     }
 
-    private static OptionalLong worker(Optional<HaproxyReconcileLoop> applier) {
-        return applier.flatMap(HaproxyReconcileLoop::actual).stream()
+    private static OptionalLong worker(Optional<HaproxyReconcileLoop> reconcileLoop) {
+        return reconcileLoop.flatMap(HaproxyReconcileLoop::actual).stream()
                 .mapToLong(actual -> actual.worker().pid())
                 .findFirst();
     }
 
     private static HaproxySyntaxCheck configurationCheck(NodeSettings settings, ProcessRunner runner) {
         return new HaproxySyntaxCheck(
-                runner, HaproxySyntaxCheck.DEFAULT_LIMIT, settings.haproxy().program());
+                runner, HaproxySyntaxCheck.DEFAULT_TIMEOUT, settings.haproxy().program());
     }
 
     private static OutputStateStore store(NodeSettings settings, EventSink events) {

@@ -17,15 +17,15 @@ final class PeriodicTask implements Stage {
 
     private final Vertx vertx;
     private final Duration first;
-    private final Duration pace;
+    private final Duration interval;
     private final BooleanSupplier needed;
     private final Runnable work;
     private Optional<Long> timer = Optional.empty();
 
-    private PeriodicTask(Vertx vertx, Duration first, Duration pace, BooleanSupplier needed, Runnable work) {
+    private PeriodicTask(Vertx vertx, Duration first, Duration interval, BooleanSupplier needed, Runnable work) {
         this.vertx = vertx;
         this.first = first;
-        this.pace = pace;
+        this.interval = interval;
         this.needed = needed;
         this.work = work;
     }
@@ -54,14 +54,14 @@ final class PeriodicTask implements Stage {
 
     /** Returns the task that trims the heap. It wakes no worker unless that is due. */
     static PeriodicTask trimHeap(Vertx vertx, HeapTrimmer heap) {
-        return new PeriodicTask(vertx, HeapTrimmer.CALM, HeapTrimmer.CALM, heap::isDue, heap::trim);
+        return new PeriodicTask(vertx, HeapTrimmer.SETTLE_TIME, HeapTrimmer.SETTLE_TIME, heap::isDue, heap::trim);
     }
 
     @Override
     public void start() {
         timer = Optional.of(vertx.setPeriodic(
                 TimerCoalescer.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
-                pace.toMillis(),
+                interval.toMillis(),
                 tick -> workIfNeeded()));
     }
 

@@ -29,14 +29,14 @@ final class PlanLoop {
 
     private final PlanChannel plans;
     private final Stages stages;
-    private final Planner builder;
+    private final Planner planner;
     // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
     private volatile boolean hasLowered;
 
     PlanLoop(PlanChannel plans, Stages stages) {
         this.plans = plans;
         this.stages = stages;
-        this.builder = new Planner(
+        this.planner = new Planner(
                 new Planner.Sources(
                         stages.planned()::begin,
                         () -> stages.discovery()
@@ -54,15 +54,15 @@ final class PlanLoop {
     }
 
     void plan(ReplanRequest request) {
-        Planner.Made made = builder.make(request.time(), request.at());
+        Planner.Made made = planner.make(request.time(), request.at());
         stages.planner().replanAt(made.again());
-        PlanToApply update = made.change();
+        PlanToApply update = made.update();
         LatestPlan planned = stages.planned();
         if (update.byTime() && planned.get().filter(update::sameAs).isPresent()) {
             // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
             return;
         }
-        stages.otlp().ifPresent(export -> export.planned(update.plan().sequence(), update.lookedAt()));
+        stages.otlp().ifPresent(export -> export.planned(update.plan().sequence(), update.readAt()));
         stages.healthEvents().planned(planned.plan(), update.plan());
         if (stages.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.

@@ -52,8 +52,8 @@ record ProxyStages(
                 upgraded,
                 events,
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
-        haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
-        Runnable render = () -> stages.get().outputs().look();
+        haproxy.ifPresent(stage -> haproxyMetrics.registerUp(context.meters()));
+        Runnable render = () -> stages.get().outputs().renderSoon();
         LiveRouterPlanner routerPlanner =
                 LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
@@ -71,7 +71,7 @@ record ProxyStages(
                         routerPlanner),
                 events,
                 configuration.files()::await,
-                plan -> haproxy.ifPresent(stage -> stage.applier().filesWritten(plan)),
+                plan -> haproxy.ifPresent(stage -> stage.reconcileLoop().filesWritten(plan)),
                 routerPlanner);
         return new ProxyStages(haproxy, feedback, routerPlanner, traefikMetrics, outputs);
     }

@@ -22,6 +22,6 @@ class SentinelMessageForwarder {
     @Incoming("sentinel-signals")
     @NonBlocking
     void heard(SentinelObservationMessage message) {
-        stages.primaries().heard(message);
+        stages.primaries().observe(message);
     }
 }

@@ -20,13 +20,13 @@ import org.bolabaden.outrider.support.systemd.SdNotifySender;
 /** Starts the stages with Quarkus, and stops them with it. */
 @ApplicationScoped
 class Sidecar {
-    private final StageLifecycle running;
-    private final PlanLoop planning;
+    private final StageLifecycle lifecycle;
+    private final PlanLoop planLoop;
     private final Stages stages;
-    private final Vertx web;
+    private final Vertx httpVertx;
     private final Vertx vertx;
     private final MeterRegistry meters;
-    private final ApiHttpServer listener;
+    private final ApiHttpServer apiServer;
     private Optional<AgentCheckServer> agentCheck = Optional.empty();
     private Optional<ThreadWatchdog> watchdog = Optional.empty();
     private Optional<SdNotifySender> systemd = Optional.empty();
@@ -34,38 +34,41 @@ class Sidecar {
     Sidecar(
             SidecarWiring wiring,
             Stages stages,
-            Vertx web,
+            Vertx httpVertx,
             @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
             MeterRegistry meters,
-            ApiHttpServer listener) {
-        this.running = wiring.running();
-        this.planning = wiring.planning();
+            ApiHttpServer apiServer) {
+        this.lifecycle = wiring.lifecycle();
+        this.planLoop = wiring.planLoop();
         this.stages = stages;
-        this.web = web;
+        this.httpVertx = httpVertx;
         this.vertx = vertx;
         this.meters = meters;
-        this.listener = listener;
+        this.apiServer = apiServer;
     }
 
     void start(@Observes StartupEvent event) throws IOException {
-        running.start();
+        lifecycle.start();
         try {
-            listener.open();
+            apiServer.open();
         } catch (IOException | RuntimeException refused) {
             // Quarkus sends no shutdown event after a failed start, and takes its beans away from stages that still
             // run.
             stages.planner().close();
-            running.stop();
+            lifecycle.stop();
             throw refused;
         }
         agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheckServer.start(vertx, listen, stages));
-        ThreadWatchdog watch =
-                new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, BackgroundVertxProducer.EVENT_LOOP, vertx));
-        watchdog = Optional.of(watch);
-        Gauge.builder("outrider.threads.stuck", watch, now -> now.faults().size())
+        ThreadWatchdog threadWatchdog = new ThreadWatchdog(
+                stages, Map.of("vert.x-eventloop", httpVertx, BackgroundVertxProducer.EVENT_LOOP, vertx));
+        watchdog = Optional.of(threadWatchdog);
+        Gauge.builder(
+                        "outrider.threads.stuck",
+                        threadWatchdog,
+                        now -> now.faults().size())
                 .description("Threads of this sidecar that are stuck.")
                 .register(meters);
-        systemd = SystemdNotifier.start(stages, watch);
+        systemd = SystemdNotifier.start(stages, threadWatchdog);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -74,10 +77,10 @@ class Sidecar {
         systemd.ifPresent(SdNotifySender::close);
         watchdog.ifPresent(ThreadWatchdog::close);
         agentCheck.ifPresent(AgentCheckServer::close);
-        listener.close();
+        apiServer.close();
         stages.planner().close();
-        planning.giveWeightsBack();
-        running.stop();
+        planLoop.giveWeightsBack();
+        lifecycle.stop();
         vertx.close();
     }
 }

@@ -87,8 +87,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 class SidecarWiring {
     private final Stages stages;
     private final HealthCheckStages checks;
-    private final PlanLoop planning;
-    private final StageLifecycle running;
+    private final PlanLoop planLoop;
+    private final StageLifecycle lifecycle;
 
     private volatile List<MetricsWriter.Source> series = List.of();
 
@@ -97,7 +97,7 @@ class SidecarWiring {
             MeterRegistry meters,
             SharedPrometheusRegistry prometheus,
             @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
-            Vertx readers,
+            Vertx httpVertx,
             PlanChannel plans,
             @Connector("redis-sentinel") SentinelConnector sentinels)
             throws ConfigurationException {
@@ -112,7 +112,7 @@ class SidecarWiring {
         }
         LibraryLogEventBridge.replaceStandardError(events);
         LatestOverview published = new LatestOverview();
-        OverviewStage verdict = new OverviewStage(this::stages, published, events);
+        OverviewStage overview = new OverviewStage(this::stages, published, events);
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
         NotificationDispatcher notifications = new NotificationDispatcher(
@@ -124,33 +124,33 @@ class SidecarWiring {
                 published,
                 planned::plan);
         notifications.follow(settings.receivers());
-        running = new StageLifecycle(this::stages, notifications);
-        running.addAll(List.of(new StageFailureTracker(events, running::heartbeats)));
+        lifecycle = new StageLifecycle(this::stages, notifications);
+        lifecycle.addAll(List.of(new StageFailureTracker(events, lifecycle::heartbeats)));
         Optional<BackgroundOtlpExporter> otlp = BackgroundOtlpExporter.start(
                 settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
         boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
-        ServicesExpectedAfterRestore.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
-        StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
-        CircularDependencyCallbacks later = new CircularDependencyCallbacks(this::stages, this::checks, running);
-        ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
+        ServicesExpectedAfterRestore.keepExpected(settings.node(), settings.stateDir(), events, clock.instant());
+        StageContext context = new StageContext(settings, clock, events, meters, vertx, httpVertx);
+        CircularDependencyCallbacks callbacks = new CircularDependencyCallbacks(this::stages, this::checks, lifecycle);
+        ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, callbacks);
         PlannerThread planner = new PlannerThread(this::plan, events);
 
-        checks = HealthCheckStages.of(context, configuration, later);
+        checks = HealthCheckStages.of(context, configuration, callbacks);
         PrimaryTrackingStage primaries = new PrimaryTrackingStage(
                 sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
-        CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
+        CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), callbacks);
         stages = new Stages(
                 version,
                 clock.instant(),
                 events,
                 configuration.distribution(),
-                editions(context, launch.directory, configuration),
+                replication(context, launch.directory, configuration),
                 configuration.registry(),
                 configuration.discovery(),
                 checks.recent(),
-                checks.watch(),
+                checks.redundantChecks(),
                 checks.sharing(),
                 checks.health(),
                 new HealthEventReporter(
@@ -184,7 +184,7 @@ class SidecarWiring {
                 requests(configuration, checks, proxies),
                 new ServicesMissingFromProxies(),
                 outliers(configuration, checks, proxies, planned, planner::replan, context),
-                frontDoor(context, configuration, proxies, certificates, planned, verdict),
+                frontDoor(context, configuration, proxies, certificates, planned, overview),
                 new HistoryRecordingStage(
                         settings.stateDir(),
                         node,
@@ -193,25 +193,25 @@ class SidecarWiring {
                         proxies.haproxy().map(HaproxySyncStage::observer).orElseGet(DryRunObserver::new),
                         events,
                         clock),
-                verdict,
+                overview,
                 otlp,
                 notifications::reports,
-                running::causes,
+                lifecycle::causes,
                 this::series,
-                running::heartbeats);
+                lifecycle::heartbeats);
 
-        planning = new PlanLoop(plans, stages);
+        planLoop = new PlanLoop(plans, stages);
         prometheus.sample(
                 StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
-        running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
+        lifecycle.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
         notifications.shareWith(new PeerNotificationExchange(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
-        running.addAll(List.of(new UncleanStopNotifier(settings.stateDir(), notifications::tell)));
+        lifecycle.addAll(List.of(new UncleanStopNotifier(settings.stateDir(), notifications::emit)));
     }
 
-    private RegistryReplicationStage editions(
+    private RegistryReplicationStage replication(
             StageContext context, ConfigurationDirectory directory, ConfigurationStages configuration) {
         return new RegistryReplicationStage(
                 directory,
@@ -219,7 +219,7 @@ class SidecarWiring {
                 configuration.registry(),
                 configuration.distribution()::isByPeers,
                 new PeerSecretsFetcher(context.vertx(), configuration.peers(), configuration::settings),
-                running::reloadAfter,
+                lifecycle::reloadAfter,
                 context.events());
     }
 
@@ -230,7 +230,7 @@ class SidecarWiring {
                 proxies.haproxy().map(HaproxySyncStage::requests),
                 proxies.traefikMetrics(),
                 configuration.poller()::running,
-                checks.counts(),
+                checks.counter(),
                 backend -> checks.health().of(backend).flatMap(BackendHealth::last)));
     }
 
@@ -261,7 +261,7 @@ class SidecarWiring {
                                 .discovery()
                                 .routing()
                                 .discovered()
-                                .map(DiscoveryRoutingResult::unlikeGuards)
+                                .map(DiscoveryRoutingResult::accessControlMismatches)
                                 .orElse(Set.of()),
                         new SaturatedBackendAnnouncements(
                                 () -> configuration.peers().fleet().healthyRoutes(),
@@ -287,12 +287,13 @@ class SidecarWiring {
                 new YoungGenerationSizer(), heap, PeriodicTask.trimHeap(context.vertx(), heap), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
-        all.addAll(List.of(checks.standbys(), checks.followed(), checks.falls()));
+        all.addAll(List.of(checks.standbys(), checks.followed(), checks.markDowns()));
         following(context, configuration.haproxy(), feedback).ifPresent(all::add);
-        all.addAll(List.of(checks.recent(), checks.replicas(), checks.engine(), checks.watch(), checks.witnesses()));
+        all.addAll(List.of(
+                checks.recent(), checks.replicas(), checks.engine(), checks.redundantChecks(), checks.reachability()));
         stages.haproxy().map(HaproxySyncStage::passiveChecks).ifPresent(all::add);
         all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers()));
-        all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
+        all.addAll(List.of(stages.distribution(), stages.replication(), stages.peers()));
         all.addAll(List.of(stages.certificates(), stages.frontDoor()));
         all.addAll(List.of(stages.discovery(), orders));
         all.add(PeriodicTask.retryWrites(context.vertx(), List.of(stages.drains(), stages.peers(), stages.registry())));
@@ -300,16 +301,19 @@ class SidecarWiring {
         all.add(new AddressGuardCheck(stages.registry().directory()));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
         all.addAll(List.of(
-                registryWatcher(), stages.history(), stages.verdict(), PeriodicTask.releasePages(context.vertx())));
+                registryWatcher(),
+                stages.history(),
+                stages.overviewStage(),
+                PeriodicTask.releasePages(context.vertx())));
         all.add(OwnAddressWatch.of(stages));
         all.add(new HeartbeatSender(context.vertx(), this::serves, context.events(), HeartbeatSender.PERIOD));
-        all.add(new PublicStatusServer(context.readers(), stages.history(), context.events()));
+        all.add(new PublicStatusServer(context.httpVertx(), stages.history(), context.events()));
         return all;
     }
 
     private boolean serves() {
         return stages.deadEdge().isEmpty()
-                && stages.verdict()
+                && stages.overviewStage()
                         .latest()
                         .filter(HeartbeatSender::showsService)
                         .isPresent();
@@ -318,14 +322,14 @@ class SidecarWiring {
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
     private Optional<Stage> following(
             StageContext context, HaproxyBackendDiscovery source, HaproxyHealthFeedback feedback) {
-        HaproxyDiscoveryStage.Followers followers = new HaproxyDiscoveryStage.Followers(
-                actual -> running.followHaproxy(() -> feedback.adopt(actual)),
+        HaproxyDiscoveryStage.Listeners listeners = new HaproxyDiscoveryStage.Listeners(
+                actual -> lifecycle.followHaproxy(() -> feedback.adopt(actual)),
                 checks::reported,
                 stages.planner()::replan);
         return stages.haproxy()
                 .filter(_ -> context.settings().templates().stream()
                         .noneMatch(one -> one.kind().startsWith("builtin:haproxy")))
-                .map(haproxy -> new HaproxyDiscoveryStage(source, haproxy, followers, context.events()));
+                .map(haproxy -> new HaproxyDiscoveryStage(source, haproxy, listeners, context.events()));
     }
 
     private FrontDoorStage frontDoor(
@@ -334,7 +338,7 @@ class SidecarWiring {
             ProxyStages proxies,
             CertificateStages certificates,
             LatestPlan planned,
-            OverviewStage verdict) {
+            OverviewStage overview) {
         RoutingDecisionLoop discovery = configuration.discovery();
         WorkerExecutor resolving = context.vertx().createSharedWorkerExecutor("name-lookups", 2);
         return new FrontDoorStage(
@@ -348,7 +352,7 @@ class SidecarWiring {
                         new MissingDnsRecordCheck(
                                 HostResolver.Lookup.ofTheMachine(),
                                 lookup -> resolving.executeBlocking(Executors.callable(lookup), false),
-                                verdict::judgeSoon)),
+                                overview::judgeSoon)),
                 certificates.served(),
                 new HealthRecheckOnCertificateChange.Inputs(
                         discovery::watched,
@@ -358,12 +362,12 @@ class SidecarWiring {
                 new RequestPathMonitor.Inputs(
                         proxies.haproxy().map(stage -> new HaproxyFrontends(stage, context.settings())),
                         proxies.traefikMetrics(),
-                        checks.counts(),
+                        checks.counter(),
                         () -> stages().outliers().errors(),
                         () -> stages().history().openCauses().stream()
                                 .flatMap(cause -> cause.down().stream())
                                 .collect(Collectors.toSet()),
-                        verdict::judgeSoon,
+                        overview::judgeSoon,
                         configuration.peers()::publishSoon),
                 context.events());
     }
@@ -375,7 +379,7 @@ class SidecarWiring {
                                 stages.outputs().templates(stages.settings()))
                         .collect(Collectors.toSet()),
                 SidecarLaunchInputs.current().signals::takeHangup,
-                running::onFilesChanged,
+                lifecycle::onFilesChanged,
                 stages.distribution()::settleTime,
                 stages.events());
     }
@@ -384,16 +388,16 @@ class SidecarWiring {
         return desired.file().map(path -> new RotatingEventLogFile(path, desired.maxSize(), desired.keep()));
     }
 
-    PlanLoop planning() {
-        return planning;
+    PlanLoop planLoop() {
+        return planLoop;
     }
 
-    StageLifecycle running() {
-        return running;
+    StageLifecycle lifecycle() {
+        return lifecycle;
     }
 
     private void plan(ReplanRequest request) {
-        planning.plan(request);
+        planLoop.plan(request);
     }
 
     private HealthCheckStages checks() {
@@ -409,7 +413,7 @@ class SidecarWiring {
     @Produces
     @Singleton
     OperatorCommandExecutor operator() {
-        return new OperatorCommandExecutor(stages, running::reload);
+        return new OperatorCommandExecutor(stages, lifecycle::reload);
     }
 
     private List<MetricsWriter.Source> series() {

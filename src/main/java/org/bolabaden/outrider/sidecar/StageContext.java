@@ -12,10 +12,10 @@ import org.bolabaden.outrider.support.observe.EventLog;
  *
  * @param settings watcher.yaml as it was at the start
  * @param vertx the event loop of the stages that decide
- * @param readers Quarkus' event loop, which answers clients
+ * @param httpVertx Quarkus' event loop, which answers clients
  */
 record StageContext(
-        NodeSettings settings, Clock clock, EventLog events, MeterRegistry meters, Vertx vertx, Vertx readers) {
+        NodeSettings settings, Clock clock, EventLog events, MeterRegistry meters, Vertx vertx, Vertx httpVertx) {
     Path stateDirectory() {
         return settings.stateDir();
     }

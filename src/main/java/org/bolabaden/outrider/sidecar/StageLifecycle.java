@@ -121,7 +121,7 @@ final class StageLifecycle {
     synchronized void follow() {
         configure();
         stages().planner().replan();
-        stages().orderer().changed();
+        stages().certificateOrders().changed();
     }
 
     private void configure() {
@@ -137,10 +137,10 @@ final class StageLifecycle {
     /** Reacts to a change of a file that the configuration or a template has. */
     void onFilesChanged() {
         stages().distribution().reconsider();
-        stages().editions().reconsider();
+        stages().replication().reconsider();
         if (!reload(false)) {
             // A template may have changed. A new configuration needs no hint, since its plan has the files rendered.
-            stages().outputs().look();
+            stages().outputs().renderSoon();
         }
     }
 

@@ -44,15 +44,15 @@ final class StageMetrics {
             Stages stages,
             TraefikMetricsExporter traefik,
             CertificateOrderingStage orders,
-            LatestOverview verdict,
+            LatestOverview overview,
             MeterRegistry registry) {
         DynamicLabelMeters meters = new DynamicLabelMeters(registry);
         stages.primaries().metrics().register(meters);
-        stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
+        stages.peers().register(meters, () -> stages.services().files(), stages.checkDeduplicator());
         stages.events().counts().register(meters);
         traefik.register(meters);
         orders.register(meters);
-        AlertGauges.register(verdict, meters);
+        AlertGauges.register(overview, meters);
         stages.edgeCertificates().register(meters);
         if (!stages.settings().haproxy().observed()) {
             stages.outliers().register(meters);

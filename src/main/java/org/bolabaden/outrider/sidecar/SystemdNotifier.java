@@ -33,11 +33,11 @@ final class SystemdNotifier implements SdNotifySender.Service {
 
     @Override
     public boolean begun() {
-        boolean patient = !firstChecks.hasPassed();
-        return stages.sharing().isChecking()
+        boolean waiting = !firstChecks.hasPassed();
+        return stages.checkDeduplicator().isChecking()
                 && stages.planned()
                         .get()
-                        .filter(plan -> !patient || !plan.undecided())
+                        .filter(plan -> !waiting || !plan.undecided())
                         .isPresent();
     }
 

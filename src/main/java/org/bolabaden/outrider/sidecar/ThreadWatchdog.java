@@ -18,11 +18,11 @@ import org.bolabaden.outrider.support.time.Deadline;
  * thread that is stuck, and its recovery. Its results decide whether systemd's watchdog is fed.
  */
 final class ThreadWatchdog implements AutoCloseable {
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     // An event loop that is only busy answers within milliseconds, and one that loads its classes on a busy machine
     // within seconds.
-    private static final Duration LOOP = Duration.ofSeconds(5);
-    private static final Duration OWN = Duration.ofSeconds(10);
+    private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MAX_ITERATION = Duration.ofSeconds(10);
     private static final String PROBE_LOOP = "probe";
 
     private final Stages stages;
@@ -38,21 +38,21 @@ final class ThreadWatchdog implements AutoCloseable {
     private static final class EventLoop {
         private final String name;
         private final Vertx vertx;
-        private AtomicBoolean turned = new AtomicBoolean(true);
+        private AtomicBoolean ran = new AtomicBoolean(true);
         private boolean late;
-        private Deadline responseDue = Deadline.after(LOOP);
+        private Deadline responseDue = Deadline.after(LOOP_TIMEOUT);
 
         EventLoop(String name, Vertx vertx) {
             this.name = name;
             this.vertx = vertx;
         }
 
-        boolean turns() {
-            late = !turned.get();
+        boolean isResponsive() {
+            late = !ran.get();
             if (!late) {
                 AtomicBoolean next = new AtomicBoolean();
-                turned = next;
-                responseDue = Deadline.after(LOOP);
+                ran = next;
+                responseDue = Deadline.after(LOOP_TIMEOUT);
                 vertx.runOnContext(now -> next.set(true));
                 return true;
             }
@@ -72,10 +72,10 @@ final class ThreadWatchdog implements AutoCloseable {
                 .toList();
         this.worker = new PeriodicWorker(
                 "watchdog",
-                OWN,
-                PACE,
+                MAX_ITERATION,
+                INTERVAL,
                 Duration.ZERO,
-                this::look,
+                this::check,
                 fault -> stages.events()
                         .emit(Event.warn("internal_fault").reason("thread watchdog has failed: " + fault)));
         worker.start();
@@ -89,14 +89,14 @@ final class ThreadWatchdog implements AutoCloseable {
                 .orElse(stuck);
     }
 
-    private Duration look() {
+    private Duration check() {
         Map<String, String> found = new TreeMap<>(stages.faults());
-        if (!stages.sharing().isChecking()) {
+        if (!stages.checkDeduplicator().isChecking()) {
             found.put(PROBE_LOOP, "has made no progress for a while");
         }
         for (EventLoop loop : loops) {
-            if (!loop.turns()) {
-                found.put(loop.name, "has not answered for " + LOOP.toSeconds() + " s");
+            if (!loop.isResponsive()) {
+                found.put(loop.name, "has not answered for " + LOOP_TIMEOUT.toSeconds() + " s");
             }
         }
         // A thread counts as stuck only when it is found so twice, because after a suspension of the machine all
@@ -107,7 +107,7 @@ final class ThreadWatchdog implements AutoCloseable {
         reportChanges(now);
         stuck = Map.copyOf(now);
         boolean calm = found.isEmpty() && loops.stream().noneMatch(loop -> loop.late);
-        return TimerCoalescer.pause(calm ? PACE.multipliedBy(2) : PACE);
+        return TimerCoalescer.pause(calm ? INTERVAL.multipliedBy(2) : INTERVAL);
     }
 
     private void reportChanges(Map<String, String> now) {

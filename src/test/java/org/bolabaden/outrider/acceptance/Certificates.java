@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 class Certificates {
     private static final String VAULT = "vault.bolabaden.org";
-    private static final String AUTHORITY = InstalledNode.ETC + "/secrets/registry/vault-ca.pem";
+    private static final String CA = InstalledNode.ETC + "/secrets/registry/vault-ca.pem";
     private static final int PORT = 8443;
 
     private final TestCluster stage;
@@ -35,12 +35,12 @@ class Certificates {
 
     @BeforeEach
     void aVaultOnNode3() throws IOException {
-        authority("ours");
-        authority("somebody-elses");
+        ca("ours");
+        ca("somebody-elses");
         for (Node one : stage.nodes()) {
             Files.copy(
                     directory.resolve("ours.pem"),
-                    InstallersNode.of(one).installed().path(AUTHORITY));
+                    InstallersNode.of(one).installed().path(CA));
         }
         vault = node.nginx("vault", """
             listen %d ssl;
@@ -57,12 +57,12 @@ class Certificates {
         stage.awaitLeftOut(node, PORT);
     }
 
-    private void authority(String name) throws IOException {
+    private void ca(String name) throws IOException {
         new Openssl(directory).request(name, "pem", "-x509", "-days", "100", "-subj", "/CN=" + name);
     }
 
     /** A certificate for the vault, valid for thirty days, in place. */
-    private void signedBy(String authority) throws IOException {
+    private void signedBy(String ca) throws IOException {
         Openssl openssl = new Openssl(directory);
         openssl.request("own", "csr", "-subj", "/CN=vault", "-addext", "subjectAltName=DNS:vault.internal");
         openssl.run(
@@ -71,9 +71,9 @@ class Certificates {
                 "-in",
                 "own.csr",
                 "-CA",
-                authority + ".pem",
+                ca + ".pem",
                 "-CAkey",
-                authority + ".key",
+                ca + ".key",
                 "-CAcreateserial",
                 "-days",
                 "30",
@@ -89,7 +89,7 @@ class Certificates {
                     https: {required: false}
                     tls: {ca: %s, server_name: vault.internal}
                     backends: [{url: "https://%s:%d"}]
-                """.formatted(VAULT, AUTHORITY, node.address(), PORT);
+                """.formatted(VAULT, CA, node.address(), PORT);
     }
 
     private boolean everybody(String response) {
@@ -98,7 +98,7 @@ class Certificates {
     }
 
     @Test
-    void aBackendIsTrustedByOurOwnAuthorityAndNoOther() throws Exception {
+    void aBackendIsTrustedByOurOwnCaAndNoOther() throws Exception {
         signedBy("ours");
         vault.start();
         stage.distribute(registry());

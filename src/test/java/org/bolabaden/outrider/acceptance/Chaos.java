@@ -51,7 +51,7 @@ class Chaos {
                         told.add(next(lost));
                     }
                 })
-                .mended(() -> {});
+                .repaired(() -> {});
 
         long failed = outcome.inFlight() + outcome.lost().size();
         double share = 1 - (double) failed / outcome.requests();
@@ -81,26 +81,26 @@ class Chaos {
             fault.end().run();
         }
         Thread.sleep(Math.max(0, began + EVERY.toMillis() - System.currentTimeMillis()));
-        List<Request> visits = stage.traffic().since(began);
-        List<Request> failed = visits.stream()
-                .filter(visit -> !visit.isWrite() && visit.failed())
+        List<Request> requests = stage.traffic().since(began);
+        List<Request> failed = requests.stream()
+                .filter(request -> !request.isWrite() && request.failed())
                 .toList();
         String told = fault.what() + " on " + node + ": " + failed.size() + " failed, "
                 + lost.afterFault(node, fault.harm(), fault.lasts()) + "; primary " + stage.primary();
         System.out.println("chaos: " + told);
-        failed.forEach(visit -> System.out.println("chaos:     " + told(visit, began)));
+        failed.forEach(request -> System.out.println("chaos:     " + told(request, began)));
         return told;
     }
 
     /** Where it came in, when after the fault's beginning, and what it got. */
-    private String told(Request visit, long began) {
+    private String told(Request request, long began) {
         String edge = stage.nodes().stream()
-                .filter(node -> node.address().equals(visit.address()))
+                .filter(node -> node.address().equals(request.address()))
                 .map(Node::name)
                 .findAny()
                 .orElse("no node");
         return "%+d ms: %s by %s, %s after %d ms"
-                .formatted(visit.began() - began, visit.asked(), edge, visit.outcome(), visit.took());
+                .formatted(request.began() - began, request.asked(), edge, request.outcome(), request.took());
     }
 
     private List<Fault> possible(Node node) {

@@ -10,7 +10,7 @@ public interface Cluster {
     Traffic traffic();
 
     /** Counts the writes among these requests that were acknowledged and then lost. */
-    long lostWrites(List<Request> visits);
+    long lostWrites(List<Request> requests);
 
     Report report();
 }

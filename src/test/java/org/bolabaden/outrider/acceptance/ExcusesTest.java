@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  */
 class ExcusesTest {
     private static final String ADDRESS = "10.99.0.12";
-    private static final VisitedEdge RESTARTED = new VisitedEdge() {
+    private static final ClientEdge RESTARTED = new ClientEdge() {
         @Override
         public String address() {
             return ADDRESS;
@@ -27,8 +27,8 @@ class ExcusesTest {
         return new Request(began, 5, "https://example.org/site", ADDRESS, 0, outcome);
     }
 
-    private static Outcome of(Request... visits) {
-        return new Outcome("story", 1_000, 1_000, 30_000, Duration.ofSeconds(20), List.of(visits), 0);
+    private static Outcome of(Request... requests) {
+        return new Outcome("story", 1_000, 1_000, 30_000, Duration.ofSeconds(20), List.of(requests), 0);
     }
 
     @Test

@@ -34,7 +34,7 @@ class FailureStories {
         new Scenario(stage, "a node dies: its link is down")
                 .happens(() -> stage.network().linkDown(node.name()))
                 .settlesWhen(() -> othersSee(node, "down"))
-                .mended(() -> stage.network().linkUp(node.name()))
+                .repaired(() -> stage.network().linkUp(node.name()))
                 .lostNothingButWhatWasHandedOn(TestCluster.SITE, TestCluster.DOZZLE);
     }
 
@@ -45,7 +45,7 @@ class FailureStories {
         new Scenario(stage, "a node dies: all its processes are killed")
                 .happens(() -> killAll(node))
                 .settlesWhen(() -> othersSee(node, "down"))
-                .mended(() -> startAll(node))
+                .repaired(() -> startAll(node))
                 .lostNothingButAtTheEdgeOf(node, TestCluster.SITE, TestCluster.DOZZLE);
     }
 
@@ -82,7 +82,7 @@ class FailureStories {
                 .settlesWhen(() -> stage.nodes().stream()
                         .allMatch(node ->
                                 stage.get(node, "http", TestCluster.DOZZLE).endsWith("served by node1")))
-                .mended(() -> {
+                .repaired(() -> {
                     stage.node(3).program("dozzle").start();
                     stage.distribute(stage.registry(1, 3));
                     stage.awaitUp(stage.node(3).backendAt(Node.DOZZLE));
@@ -105,7 +105,7 @@ class FailureStories {
                 })
                 .settlesWhen(() -> stage.verdict(one, two.backendAt(Node.SITE)).equals("down")
                         && stage.verdict(two, one.backendAt(Node.SITE)).equals("down"))
-                .mended(() -> {
+                .repaired(() -> {
                     stage.network().undeafen(one.name(), two.address());
                     stage.network().undeafen(two.name(), one.address());
                 })
@@ -122,7 +122,7 @@ class FailureStories {
                 .happens(() -> stage.network().deafen(three.name(), one.address()))
                 .settlesWhen(
                         () -> stage.verdict(three, one.backendAt(Node.SITE)).equals("down"))
-                .mended(() -> stage.network().undeafen(three.name(), one.address()))
+                .repaired(() -> stage.network().undeafen(three.name(), one.address()))
                 // Who asks node1 for Dozzle meets a node that cannot reach the only one that has it.
                 .lostNothingOf(TestCluster.SITE);
     }
@@ -135,7 +135,7 @@ class FailureStories {
         new Scenario(stage, "a slow node: what it sends waits in a queue of 400 kbit/s")
                 .happens(() -> stage.network().slow(node.name(), "400kbit"))
                 .lasts(Duration.ofSeconds(6))
-                .mended(() -> stage.network().unslow(node.name()))
+                .repaired(() -> stage.network().unslow(node.name()))
                 .lostNothingAtOtherDoorsThan(node, TestCluster.SITE, TestCluster.DOZZLE);
     }
 
@@ -149,7 +149,7 @@ class FailureStories {
                         node.program(what).start();
                     })
                     .settlesWhen(() -> node.program(what).isRunning())
-                    .mended(() -> {})
+                    .repaired(() -> {})
                     .lostNothingButAtTheEdgeOf(node, TestCluster.SITE, TestCluster.DOZZLE);
         }
     }
@@ -161,7 +161,7 @@ class FailureStories {
         new Scenario(stage, "killed, and started again after a while: outrider")
                 .happens(() -> node.sidecar().kill())
                 .settlesWhen(() -> !node.sidecar().isRunning())
-                .mended(() -> node.startSidecar())
+                .repaired(() -> node.startSidecar())
                 .neverFailed(TestCluster.SITE, TestCluster.DOZZLE);
     }
 
@@ -177,7 +177,7 @@ class FailureStories {
                 })
                 .settlesWhen(() ->
                         stage.verdict(node, stage.node(2).backendAt(Node.SITE)).equals("down"))
-                .mended(() -> {
+                .repaired(() -> {
                     stage.free(node);
                     stage.node(2).program("site").start();
                 })
@@ -195,7 +195,7 @@ class FailureStories {
                 .settlesWhen(() ->
                         stage.checkedAt(node, backend).isAfter(Instant.now().plusSeconds(1800)))
                 .lasts(Duration.ofSeconds(5))
-                .mended(() -> {
+                .repaired(() -> {
                     stage.jump(node, "+0");
                     stage.awaitCheckedBefore(node, backend, Duration.ofMinutes(1));
                 })

@@ -51,7 +51,7 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
                 .pollInterval(Duration.ofMillis(500))
                 .until(
                         () -> traffic.since(System.currentTimeMillis() - 2_000),
-                        visits -> visits.size() >= 100 && visits.stream().allMatch(FloatingAddress::served));
+                        requests -> requests.size() >= 100 && requests.stream().allMatch(FloatingAddress::served));
     }
 
     /**
@@ -67,46 +67,46 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
                 .pollInSameThread()
                 .until(() -> !holds.test(from));
         long moved = System.currentTimeMillis();
-        List<Request> visits = visitsUntilServedBy(to, began);
-        print(title, visits);
+        List<Request> requests = requestsUntilServedBy(to, began);
+        print(title, requests);
 
-        assertThat(visits)
-                .filteredOn(visit -> !served(visit))
+        assertThat(requests)
+                .filteredOn(request -> !served(request))
                 .as("%s, moved by %d", title, moved)
-                .allMatch(visit -> visit.outcome().startsWith("cut") && visit.began() <= moved);
+                .allMatch(request -> request.outcome().startsWith("cut") && request.began() <= moved);
     }
 
     /** Cuts the holder's power, which may cost the clients five seconds. */
     public void survives(String title, int to, Runnable powerFailure) {
         long began = System.currentTimeMillis();
         powerFailure.run();
-        List<Request> visits = visitsUntilServedBy(to, began);
-        print(title, visits);
+        List<Request> requests = requestsUntilServedBy(to, began);
+        print(title, requests);
 
-        assertThat(cost(visits)).as(title).isLessThanOrEqualTo(POWER_FAILURE_MILLIS);
+        assertThat(cost(requests)).as(title).isLessThanOrEqualTo(POWER_FAILURE_MILLIS);
     }
 
-    private List<Request> visitsUntilServedBy(int node, long began) {
+    private List<Request> requestsUntilServedBy(int node, long began) {
         awaitServedBy(node);
         long ended = System.currentTimeMillis();
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> !traffic.since(ended + SETTLING_MILLIS).isEmpty());
         return traffic.since(began - 1_000).stream()
-                .filter(visit -> visit.began() <= ended)
+                .filter(request -> request.began() <= ended)
                 .toList();
     }
 
-    private static boolean served(Request visit) {
-        return visit.outcome().startsWith("200");
+    private static boolean served(Request request) {
+        return request.outcome().startsWith("200");
     }
 
     /**
      * Returns the longest of three times: without a response, that a served client waited, and in which requests began
      * that failed.
      */
-    private static long cost(List<Request> visits) {
-        long[] responses = visits.stream()
+    private static long cost(List<Request> requests) {
+        long[] responses = requests.stream()
                 .filter(FloatingAddress::served)
                 .mapToLong(Request::ended)
                 .sorted()
@@ -115,13 +115,13 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
                 .mapToLong(at -> responses[at] - responses[at - 1])
                 .max()
                 .orElseThrow();
-        long wait = visits.stream()
+        long wait = requests.stream()
                 .filter(FloatingAddress::served)
                 .mapToLong(Request::took)
                 .max()
                 .orElseThrow();
-        long[] failures = visits.stream()
-                .filter(visit -> !served(visit))
+        long[] failures = requests.stream()
+                .filter(request -> !served(request))
                 .mapToLong(Request::began)
                 .sorted()
                 .toArray();
@@ -129,17 +129,17 @@ public record FloatingAddress(Traffic traffic, IntPredicate holds) {
                 Math.max(silence, wait), failures.length == 0 ? 0 : failures[failures.length - 1] - failures[0]);
     }
 
-    private static void print(String title, List<Request> visits) {
-        long span = visits.stream().mapToLong(Request::began).max().orElseThrow()
-                - visits.stream().mapToLong(Request::began).min().orElseThrow();
+    private static void print(String title, List<Request> requests) {
+        long span = requests.stream().mapToLong(Request::began).max().orElseThrow()
+                - requests.stream().mapToLong(Request::began).min().orElseThrow();
         System.out.printf(
                 "figure: %s: cost %.1f s; %d requests at %.0f a second, failed: %s%n",
                 title,
-                cost(visits) / 1e3,
-                visits.size(),
-                visits.size() * 1e3 / span,
-                visits.stream()
-                        .filter(visit -> !served(visit))
+                cost(requests) / 1e3,
+                requests.size(),
+                requests.size() * 1e3 / span,
+                requests.stream()
+                        .filter(request -> !served(request))
                         .collect(Collectors.groupingBy(Request::outcome, Collectors.counting())));
     }
 }

@@ -23,8 +23,8 @@ final class InstallersSetUp implements SetUp {
     }
 
     @Override
-    public List<Node> install(Fleet fleet, String repository, PublicDns dns, Authority authority) throws IOException {
-        fleet.install(installer.ordering(authority.roots()));
+    public List<Node> install(Fleet fleet, String repository, PublicDns dns, PebbleCa ca) throws IOException {
+        fleet.install(installer.ordering(ca.roots()));
         seededRegistry = Files.readString(fleet.node(1).installed().path(InstalledNode.ETC + "/services.yaml"));
         fleet.nodes().forEach(host -> nodes.add(new InstallersNode(host)));
         nodes.forEach(node -> node.configure(repository, dns));

@@ -50,13 +50,13 @@ final class LoadGenerator {
     private final Queue<KeptConnection> idle = new ConcurrentLinkedQueue<>();
     private final AtomicReference<List<String>> addresses = new AtomicReference<>(List.of());
     private final String dns;
-    private final Visits visits;
+    private final LoadRequests requests;
     private final SSLSocketFactory tls;
     private final PrintStream out;
 
-    private LoadGenerator(String dns, Visits visits, SSLSocketFactory tls, PrintStream out) {
+    private LoadGenerator(String dns, LoadRequests requests, SSLSocketFactory tls, PrintStream out) {
         this.dns = dns;
-        this.visits = visits;
+        this.requests = requests;
         this.tls = tls;
         this.out = out;
     }
@@ -64,15 +64,15 @@ final class LoadGenerator {
     /**
      * Runs until it is killed.
      *
-     * @param arguments the name server, the file with the root that is trusted, and the {@link Visits}
+     * @param arguments the name server, the file with the root that is trusted, and the {@link LoadRequests}
      */
     public static void main(String... arguments) throws Exception {
         AmazonCorrettoCryptoProvider.install();
-        Visits visits = Visits.of(List.of(arguments).subList(2, arguments.length));
-        LoadGenerator all = new LoadGenerator(arguments[0], visits, trusting(arguments[1]), System.out);
+        LoadRequests requests = LoadRequests.of(List.of(arguments).subList(2, arguments.length));
+        LoadGenerator all = new LoadGenerator(arguments[0], requests, trusting(arguments[1]), System.out);
         all.lookUp();
         Thread.ofVirtual().start(all::keepLookingUp);
-        if (visits.redis() != 0) {
+        if (requests.redis() != 0) {
             Thread.ofVirtual().start(all::keepWriting);
         }
         all.keepAsking();
@@ -95,9 +95,9 @@ final class LoadGenerator {
     private void keepAsking() throws InterruptedException {
         long next = System.nanoTime();
         for (long number = 0; ; number++) {
-            String url = visits.urls().get((int) (number % visits.urls().size()));
-            Thread.ofVirtual().start(() -> visit(url));
-            next += visits.every().toNanos();
+            String url = requests.urls().get((int) (number % requests.urls().size()));
+            Thread.ofVirtual().start(() -> request(url));
+            next += requests.every().toNanos();
             Thread.sleep(Math.max(0, (next - System.nanoTime()) / 1_000_000));
         }
     }
@@ -121,7 +121,7 @@ final class LoadGenerator {
         environment.put("java.naming.provider.url", "dns://" + dns);
         InitialDirContext context = new InitialDirContext(environment);
         try {
-            Attributes found = context.getAttributes(visits.domain(), new String[] {"A"});
+            Attributes found = context.getAttributes(requests.domain(), new String[] {"A"});
             List<String> all = new ArrayList<>();
             found.get("A").getAll().asIterator().forEachRemaining(one -> all.add(one.toString()));
             addresses.set(List.copyOf(all));
@@ -136,8 +136,8 @@ final class LoadGenerator {
         return order;
     }
 
-    private void visit(String url) {
-        if (!visits.keeping()) {
+    private void request(String url) {
+        if (!requests.keeping()) {
             ask(url);
             return;
         }
@@ -166,7 +166,7 @@ final class LoadGenerator {
         int refused = 0;
         List<String> order = inSomeOrder();
         // With no other address to try, a new client goes on waiting for the one that it has.
-        int timeout = order.size() == 1 && !visits.keeping() ? ANSWER_MILLIS : CONNECT_MILLIS;
+        int timeout = order.size() == 1 && !requests.keeping() ? ANSWER_MILLIS : CONNECT_MILLIS;
         for (String address : order) {
             Socket socket = new Socket();
             try {
@@ -182,7 +182,7 @@ final class LoadGenerator {
                     url,
                     address,
                     refused,
-                    visits.keeping() ? begin(address, socket, host) : answer(socket, scheme, host));
+                    requests.keeping() ? begin(address, socket, host) : answer(socket, scheme, host));
             return;
         }
         told(began, url, "nobody", refused, "no_connection");
@@ -248,11 +248,11 @@ final class LoadGenerator {
         long number = first;
         long began = System.currentTimeMillis();
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, visits.redis()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(address, requests.redis()), CONNECT_MILLIS);
             socket.setSoTimeout(CONNECT_MILLIS);
             socket.setTcpNoDelay(true);
-            if (!visits.password().isEmpty()) {
-                call(socket, "AUTH", visits.password());
+            if (!requests.password().isEmpty()) {
+                call(socket, "AUTH", requests.password());
             }
             while (true) {
                 number++;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 
 /** A node of the stories, with two applications. */
-abstract class Node implements VisitedEdge {
+abstract class Node implements ClientEdge {
     /** The port of HAProxy's frontend for redis-main on each node. */
     static final int REDIS_FRONT = 6379;
 
@@ -95,7 +95,7 @@ abstract class Node implements VisitedEdge {
                 .log()
                 .lines()
                 .filter(line -> line.startsWith("{") && line.endsWith("}"))
-                .map(line -> new Sidecar.Answer(200, "", line).json())
+                .map(line -> new Sidecar.Response(200, "", line).json())
                 .toList();
     }
 

@@ -11,18 +11,18 @@ import java.util.function.Predicate;
  *
  * @param happened when the fault began
  * @param done when the fault was complete; a request that began earlier counts as in flight
- * @param mended when the repair began
+ * @param repaired when the repair began
  * @param convergence the time until every node had reacted to the fault
- * @param visits all requests that ended after the fault began
+ * @param sent all requests that ended after the fault began
  * @param lostWrites the number of writes that Redis acknowledged and then lost
  */
 public record Outcome(
         String title,
         long happened,
         long done,
-        long mended,
+        long repaired,
         Duration convergence,
-        List<Request> visits,
+        List<Request> sent,
         long lostWrites) {
     // From Traefik's first response to its first good one. Until it listens, clients go to another node.
     private static final long EDGE_MILLIS = 3_000;
@@ -32,38 +32,38 @@ public record Outcome(
     private static final long FILE_MILLIS = 500;
 
     public long requests() {
-        return count(visit -> !visit.isWrite());
+        return count(request -> !request.isWrite());
     }
 
     /** Counts the failed HTTP requests that began before the fault was complete. */
     public long inFlight() {
-        return count(visit -> !visit.isWrite() && visit.failed() && visit.began() <= done);
+        return count(request -> !request.isWrite() && request.failed() && request.began() <= done);
     }
 
     /** Returns the failed HTTP requests that began after the fault was complete. */
     public List<Request> lost() {
-        return visits.stream()
-                .filter(visit -> !visit.isWrite() && visit.failed() && visit.began() > done)
+        return sent.stream()
+                .filter(request -> !request.isWrite() && request.failed() && request.began() > done)
                 .toList();
     }
 
     /** Counts the failed attempts of HTTP clients to connect to a node. */
     public long elsewhere() {
-        return visits.stream()
-                .filter(visit -> !visit.isWrite())
+        return sent.stream()
+                .filter(request -> !request.isWrite())
                 .mapToLong(Request::refused)
                 .sum();
     }
 
     public long failedWrites() {
-        return count(visit -> visit.isWrite() && visit.failed());
+        return count(request -> request.isWrite() && request.failed());
     }
 
     /** Returns the time from the start of the fault to the end of the last failed HTTP request. */
     public Duration recovery() {
-        return Duration.ofMillis(visits.stream()
-                .filter(visit -> !visit.isWrite() && visit.failed())
-                .mapToLong(visit -> visit.ended() - happened)
+        return Duration.ofMillis(sent.stream()
+                .filter(request -> !request.isWrite() && request.failed())
+                .mapToLong(request -> request.ended() - happened)
                 .max()
                 .orElse(0));
     }
@@ -72,22 +72,22 @@ public record Outcome(
     public Duration withoutWrites() {
         long last = happened;
         long longest = 0;
-        for (Request visit : visits) {
-            if (visit.isWrite() && !visit.failed()) {
-                longest = Math.max(longest, visit.ended() - last);
-                last = visit.ended();
+        for (Request request : sent) {
+            if (request.isWrite() && !request.failed()) {
+                longest = Math.max(longest, request.ended() - last);
+                last = request.ended();
             }
         }
         return Duration.ofMillis(longest);
     }
 
     private long count(Predicate<Request> which) {
-        return visits.stream().filter(which).count();
+        return sent.stream().filter(which).count();
     }
 
     /** Asserts that every request for these sites that began after the fault was answered. */
     public Outcome lostNothingOf(String... sites) {
-        return lostNothingUnless(visit -> false, sites);
+        return lostNothingUnless(request -> false, sites);
     }
 
     /**
@@ -95,9 +95,9 @@ public record Outcome(
      * Traefik listens before it has read its files, and answers with 404, its entry point's redirection or its default
      * certificate meanwhile.
      */
-    public Outcome lostNothingButAtTheEdgeOf(VisitedEdge started, String... sites) {
+    public Outcome lostNothingButAtTheEdgeOf(ClientEdge started, String... sites) {
         long since = started.traefikSince();
-        return lostNothingUnless(visit -> cameTooEarly(visit, started, since), sites);
+        return lostNothingUnless(request -> cameTooEarly(request, started, since), sites);
     }
 
     /**
@@ -112,60 +112,60 @@ public record Outcome(
      * Like {@link #lostNothingOf}, but excuses both the requests forwarded to the host as it died and those that
      * reached its Traefik as it started.
      */
-    public Outcome lostNothingButOn(VisitedEdge host, String... sites) {
+    public Outcome lostNothingButOn(ClientEdge host, String... sites) {
         long since = host.traefikSince();
-        return lostNothingUnless(visit -> wasHandedOn(visit) || cameTooEarly(visit, host, since), sites);
+        return lostNothingUnless(request -> wasHandedOn(request) || cameTooEarly(request, host, since), sites);
     }
 
-    private boolean wasHandedOn(Request visit) {
-        return visit.outcome().equals("cut:SocketTimeoutException")
-                && visit.began() <= happened + convergence.toMillis() + FILE_MILLIS
-                && visit.began() <= done + SILENCE_MILLIS;
+    private boolean wasHandedOn(Request request) {
+        return request.outcome().equals("cut:SocketTimeoutException")
+                && request.began() <= happened + convergence.toMillis() + FILE_MILLIS
+                && request.began() <= done + SILENCE_MILLIS;
     }
 
-    private boolean cameTooEarly(Request visit, VisitedEdge started, long since) {
-        return visit.address().equals(started.address())
-                && visit.began() >= since
-                && visit.began() <= listening(started, since) + EDGE_MILLIS
-                && isAnswerWithoutFiles(visit)
-                && visits.stream().noneMatch(earlier -> earlier.began() >= since && wasServedBefore(earlier, visit));
+    private boolean cameTooEarly(Request request, ClientEdge started, long since) {
+        return request.address().equals(started.address())
+                && request.began() >= since
+                && request.began() <= listening(started, since) + EDGE_MILLIS
+                && isAnswerWithoutFiles(request)
+                && sent.stream().noneMatch(earlier -> earlier.began() >= since && wasServedBefore(earlier, request));
     }
 
-    private long listening(VisitedEdge started, long since) {
-        return visits.stream()
-                .filter(visit ->
-                        !visit.isWrite() && visit.address().equals(started.address()) && visit.began() >= since)
+    private long listening(ClientEdge started, long since) {
+        return sent.stream()
+                .filter(request ->
+                        !request.isWrite() && request.address().equals(started.address()) && request.began() >= since)
                 .mapToLong(Request::began)
                 .min()
                 .orElse(since);
     }
 
-    private static boolean isAnswerWithoutFiles(Request visit) {
-        return visit.outcome().equals("404")
-                || visit.outcome().startsWith("cut")
-                || (visit.outcome().equals("301") && visit.asked().startsWith("http://"));
+    private static boolean isAnswerWithoutFiles(Request request) {
+        return request.outcome().equals("404")
+                || request.outcome().startsWith("cut")
+                || (request.outcome().equals("301") && request.asked().startsWith("http://"));
     }
 
-    private static boolean wasServedBefore(Request earlier, Request visit) {
+    private static boolean wasServedBefore(Request earlier, Request request) {
         return !earlier.failed()
-                && earlier.address().equals(visit.address())
-                && earlier.asked().equals(visit.asked())
-                && earlier.ended() < visit.began();
+                && earlier.address().equals(request.address())
+                && earlier.asked().equals(request.asked())
+                && earlier.ended() < request.began();
     }
 
     /**
      * Like {@link #lostNothingOf}, but excuses requests that entered at that node: a slow node answers its own clients
      * late or not at all.
      */
-    public Outcome lostNothingAtOtherDoorsThan(VisitedEdge node, String... sites) {
-        return lostNothingUnless(visit -> visit.address().equals(node.address()), sites);
+    public Outcome lostNothingAtOtherDoorsThan(ClientEdge node, String... sites) {
+        return lostNothingUnless(request -> request.address().equals(node.address()), sites);
     }
 
     private Outcome lostNothingUnless(Predicate<Request> excused, String... sites) {
         assertThat(requests()).as("requests of " + title).isPositive();
-        assertThat(lost().stream().filter(visit -> List.of(sites).contains(visit.site())))
+        assertThat(lost().stream().filter(request -> List.of(sites).contains(request.site())))
                 .as(title)
-                .filteredOn(visit -> !excused.test(visit))
+                .filteredOn(request -> !excused.test(request))
                 .isEmpty();
         return this;
     }

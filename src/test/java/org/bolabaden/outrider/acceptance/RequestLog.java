@@ -13,10 +13,10 @@ final class RequestLog {
     }
 
     /** How many of these were acknowledged and are gone. */
-    long lost(List<Request> visits) {
-        Set<Long> missing = new TreeSet<>(visits.stream()
-                .filter(visit -> visit.isWrite() && !visit.failed())
-                .map(visit -> Long.parseLong(visit.asked().substring("redis:".length())))
+    long lost(List<Request> requests) {
+        Set<Long> missing = new TreeSet<>(requests.stream()
+                .filter(request -> request.isWrite() && !request.failed())
+                .map(request -> Long.parseLong(request.asked().substring("redis:".length())))
                 .toList());
         if (missing.isEmpty()) {
             return 0;

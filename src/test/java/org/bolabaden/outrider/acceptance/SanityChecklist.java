@@ -60,7 +60,7 @@ class SanityChecklist {
                                                 node, stage.node(1).backendAt(Node.SITE))
                                         .equals("down"))
                         && stage.get(stage.node(1), "http", TestCluster.SITE).endsWith("served by node2"))
-                .mended(container::start);
+                .repaired(container::start);
 
         outcome.lostNothingOf(TestCluster.SITE, TestCluster.DOZZLE);
     }
@@ -80,7 +80,7 @@ class SanityChecklist {
                 .settlesWhen(() -> stage.nodes().stream()
                         .allMatch(node -> stage.verdict(node, stage.node(2).backendAt(Node.SITE))
                                 .equals("down")))
-                .mended(() -> {
+                .repaired(() -> {
                     stage.sync(true);
                     container.start();
                 })
@@ -97,7 +97,7 @@ class SanityChecklist {
                     stage.run(stage.node(1), "certificates", "--renew");
                 })
                 .settlesWhen(() -> stage.nodes().stream().allMatch(node -> isRenewed(node, before.get(node))))
-                .mended(() -> {})
+                .repaired(() -> {})
                 .neverFailed(TestCluster.SITE, TestCluster.DOZZLE);
     }
 
@@ -119,7 +119,7 @@ class SanityChecklist {
                             && stage.nodes().stream()
                                     .allMatch(node -> node.redisServers(stage).equals(List.of(next.address())));
                 })
-                .mended(() -> old.program("redis").start());
+                .repaired(() -> old.program("redis").start());
 
         outcome.neverFailed(TestCluster.SITE, TestCluster.DOZZLE);
         // Replication is asynchronous: what was acknowledged in the very moment of the kill may not have left.

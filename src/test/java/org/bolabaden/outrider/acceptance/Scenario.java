@@ -9,8 +9,8 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * One failure under load: a fault happens, the nodes react, the fault is repaired, and the cluster recovers. Requests
- * are counted from the fault until the recovery. Nothing runs until {@link #mended} supplies the repair, so the repair
- * runs even if a step fails.
+ * are counted from the fault until the recovery. Nothing runs until {@link #repaired} supplies the repair, so the
+ * repair runs even if a step fails.
  */
 public final class Scenario {
     // Longer than any client waits.
@@ -55,13 +55,13 @@ public final class Scenario {
     }
 
     /** Runs the scenario and the repair, waits for recovery, and adds the outcome to the report. */
-    public Outcome mended(Step repair) throws Exception {
+    public Outcome repaired(Step repair) throws Exception {
         stage.awaitWell();
         // Traefik applies the latest file within its providersThrottleDuration.
         Thread.sleep(2_000);
         long happened = System.currentTimeMillis();
         long done;
-        long mended;
+        long repaired;
         Duration convergence;
         try {
             fault.run();
@@ -70,14 +70,15 @@ public final class Scenario {
             convergence = Duration.ofMillis(System.currentTimeMillis() - happened);
             meanwhile.run();
         } finally {
-            mended = System.currentTimeMillis();
+            repaired = System.currentTimeMillis();
             repair.run();
         }
         stage.awaitWell();
-        List<Request> visits = stage.traffic().since(happened - BEFORE_MILLIS).stream()
-                .filter(visit -> visit.ended() >= happened)
+        List<Request> requests = stage.traffic().since(happened - BEFORE_MILLIS).stream()
+                .filter(request -> request.ended() >= happened)
                 .toList();
-        Outcome outcome = new Outcome(title, happened, done, mended, convergence, visits, stage.lostWrites(visits));
+        Outcome outcome =
+                new Outcome(title, happened, done, repaired, convergence, requests, stage.lostWrites(requests));
         stage.report().add(outcome);
         return outcome;
     }

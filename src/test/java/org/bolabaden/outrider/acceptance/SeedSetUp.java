@@ -55,7 +55,7 @@ final class SeedSetUp implements SetUp {
     }
 
     @Override
-    public List<Node> install(Fleet fleet, String repository, PublicDns dns, Authority authority) throws IOException {
+    public List<Node> install(Fleet fleet, String repository, PublicDns dns, PebbleCa ca) throws IOException {
         Path token = fleet.directory().resolve("peers_token");
         for (FleetNode host : fleet.nodes()) {
             SeedsNode node = new SeedsNode(host, fleet.nodes(), Artefact.command());
@@ -64,8 +64,7 @@ final class SeedSetUp implements SetUp {
             Files.writeString(
                     node.etc("bolabaden/watcher.yaml"),
                     his("watcher")
-                            + WATCHER.formatted(
-                                    token, PublicDns.ADDRESS, authority.roots(), dns.key(), node.address()));
+                            + WATCHER.formatted(token, PublicDns.ADDRESS, ca.roots(), dns.key(), node.address()));
             // The interval only shortens the stories.
             Files.writeString(
                     node.etc("bolabaden/distribution.yaml"),

@@ -10,7 +10,7 @@ interface SetUp {
     String name();
 
     /** Gives each host its files, and starts nothing. The nodes pull their registry from that repository. */
-    List<Node> install(Fleet fleet, String repository, PublicDns dns, Authority authority) throws IOException;
+    List<Node> install(Fleet fleet, String repository, PublicDns dns, PebbleCa ca) throws IOException;
 
     /** Starts the proxies, the sidecars, Redis and the Sentinels. */
     void start(Fleet fleet);

@@ -49,13 +49,13 @@ final class TestCluster implements Cluster, AutoCloseable {
             "tc",
             "git",
             "faketime");
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Path directory;
     private final Fleet fleet;
     private final SetUp setUp;
     private final PublicDns dns;
-    private final Authority authority;
+    private final PebbleCa ca;
     private final List<Node> nodes = new ArrayList<>();
     private final Traffic traffic;
     private final Report report;
@@ -72,11 +72,11 @@ final class TestCluster implements Cluster, AutoCloseable {
         try {
             network().host("internet", 53).host("user", 99);
             dns = new PublicDns(network(), "internet", directory, Map.of(SITE, ""));
-            authority = new Authority(network(), "internet", directory, VALIDITY);
-            nodes.addAll(setUp.install(fleet, REPOSITORY, dns, authority));
+            ca = new PebbleCa(network(), "internet", directory, VALIDITY);
+            nodes.addAll(setUp.install(fleet, REPOSITORY, dns, ca));
             start();
             traffic = new Traffic(
-                    network(), "user", directory, authority.root(), Visits.ofTheSites(setUp.redisPassword()));
+                    network(), "user", directory, ca.root(), LoadRequests.ofTheSites(setUp.redisPassword()));
             awaitWell();
         } catch (IOException | RuntimeException | AssertionError failed) {
             release();
@@ -165,8 +165,8 @@ final class TestCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public long lostWrites(List<Request> visits) {
-        return ledger.lost(visits);
+    public long lostWrites(List<Request> requests) {
+        return ledger.lost(requests);
     }
 
     @Override
@@ -178,8 +178,8 @@ final class TestCluster implements Cluster, AutoCloseable {
         return dns;
     }
 
-    Authority authority() {
-        return authority;
+    PebbleCa ca() {
+        return ca;
     }
 
     /** Runs a command of the sidecar on that node; it has to succeed. */
@@ -192,7 +192,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     public void awaitWell() {
         String[] last = {""};
         try {
-            await().atMost(TIMEOUT).pollInterval(LOOK).until(() -> {
+            await().atMost(TIMEOUT).pollInterval(POLL).until(() -> {
                 last[0] = whatIsWrong();
                 return last[0].isEmpty();
             });
@@ -298,7 +298,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                         "-m",
                         "5",
                         "--cacert",
-                        authority.root().toString(),
+                        ca.root().toString(),
                         "--resolve",
                         site + ":" + port + ":" + node.address(),
                         "-w",

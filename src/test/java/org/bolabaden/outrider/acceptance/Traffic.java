@@ -18,7 +18,7 @@ public final class Traffic {
      *
      * @param root the CA that the clients trust
      */
-    public Traffic(Namespaces network, String host, Path parent, Path root, Visits visits) {
+    public Traffic(Namespaces network, String host, Path parent, Path root, LoadRequests requests) {
         seen = parent.resolve("visits");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -28,14 +28,15 @@ public final class Traffic {
                 "-Xmx512m",
                 "-XX:+ExitOnOutOfMemoryError",
                 // A handshake for each request repays the optimising compiler.
-                "-XX:TieredStopAtLevel=" + (visits.keeping() || visits.every().toMillis() > 10 ? 1 : 4),
+                "-XX:TieredStopAtLevel="
+                        + (requests.keeping() || requests.every().toMillis() > 10 ? 1 : 4),
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("outrider.build.classes", "target/test-classes") + ":" + NativeCrypto.jar(),
                 LoadGenerator.class.getName(),
                 PublicDns.ADDRESS,
                 root.toString()));
-        command.addAll(visits.arguments());
+        command.addAll(requests.arguments());
         clients = new Program(network, host, seen, command).start();
     }
 
@@ -55,7 +56,7 @@ public final class Traffic {
                     .lines()
                     .filter(line -> Character.isDigit(line.charAt(0)))
                     .map(Request::of)
-                    .filter(visit -> visit.began() >= moment)
+                    .filter(request -> request.began() >= moment)
                     .toList();
         } catch (IOException failed) {
             throw new AssertionError(failed);

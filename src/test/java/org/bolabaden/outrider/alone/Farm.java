@@ -108,16 +108,17 @@ final class Farm implements AutoCloseable {
         Set<Integer> waiting = new HashSet<>();
         loop.runOnContext(now -> repeat(1000 / traffic.rate(), () -> {
             double at = history.round.now();
-            Traffic.Visit visit = traffic.visit(numbers.nextInt(), history.backend);
-            if (history.backend.affinity().hasSessions() && !waiting.add(visit.user())) {
+            Traffic.PageRequest pageRequest = traffic.pageRequest(numbers.nextInt(), history.backend);
+            if (history.backend.affinity().hasSessions() && !waiting.add(pageRequest.user())) {
                 return;
             }
-            Future<Response> toUs = toOurs.send(visit);
-            toAlone.send(visit)
+            Future<Response> toUs = toOurs.send(pageRequest);
+            toAlone.send(pageRequest)
                     .onSuccess(alone -> toUs.onSuccess(ours -> {
-                        waiting.remove(visit.user());
+                        waiting.remove(pageRequest.user());
                         if (!stopped) {
-                            history.requests.add(new History.Request(at, history.round.now(), visit, alone, ours));
+                            history.requests.add(
+                                    new History.Request(at, history.round.now(), pageRequest, alone, ours));
                         }
                     }));
         }));

@@ -26,11 +26,12 @@ final class FrontendClient {
         this.port = port;
     }
 
-    Future<Response> send(Traffic.Visit visit) {
-        int user = visit.user();
+    Future<Response> send(Traffic.PageRequest pageRequest) {
+        int user = pageRequest.user();
         String cookie = cookies.containsKey(user) ? "Cookie: " + cookies.get(user) + "\r\n" : "";
-        String request = "GET /" + visit.page() + "/" + user + "?user=" + user + " HTTP/1.1\r\nHost: app.example.org"
-                + "\r\nX-Client: " + user + "\r\nX-Forwarded-Port: " + port + "\r\n" + cookie + "\r\n";
+        String request =
+                "GET /" + pageRequest.page() + "/" + user + "?user=" + user + " HTTP/1.1\r\nHost: app.example.org"
+                        + "\r\nX-Client: " + user + "\r\nX-Forwarded-Port: " + port + "\r\n" + cookie + "\r\n";
         return send(backend.affinity().readsSource() ? user : 0, request)
                 .onSuccess(head -> keepCookie(user, head))
                 .map(Response::of)

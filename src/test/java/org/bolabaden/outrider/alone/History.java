@@ -28,9 +28,9 @@ final class History {
     final List<Agent.Reply> agentReplies = new ArrayList<>();
     final OwnChecks ownChecks = new OwnChecks(this);
 
-    record Request(double at, double doneAt, Traffic.Visit visit, Response fromAlone, Response fromOurs) {
+    record Request(double at, double doneAt, Traffic.PageRequest pageRequest, Response fromAlone, Response fromOurs) {
         boolean brokenPage() {
-            return visit.isBroken();
+            return pageRequest.isBroken();
         }
 
         Outcome alone() {

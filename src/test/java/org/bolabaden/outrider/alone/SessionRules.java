@@ -31,7 +31,10 @@ final class SessionRules {
     static Optional<String> lostSession(History history) {
         return history.backend.affinity().hasSessions() && !history.backend.isDatabase()
                 ? unexplained(
-                        history, request -> request.visit().user(), move -> !mayLoseSession(history, move), "sessions")
+                        history,
+                        request -> request.pageRequest().user(),
+                        move -> !mayLoseSession(history, move),
+                        "sessions")
                 : Optional.empty();
     }
 
@@ -47,7 +50,7 @@ final class SessionRules {
                 ? unexplained(
                         history,
                         request -> backend.affinity().readsSource()
-                                ? request.visit().user()
+                                ? request.pageRequest().user()
                                 : 0,
                         needless,
                         "writers")
@@ -75,7 +78,7 @@ final class SessionRules {
         Map<Integer, History.Request> last = new HashMap<>();
         List<Move> moves = new ArrayList<>();
         history.requests.stream()
-                .filter(request -> request.visit().page() == Traffic.Page.USUAL)
+                .filter(request -> request.pageRequest().page() == Traffic.Page.USUAL)
                 .filter(request -> side.apply(request).server() >= 0)
                 .sorted(Comparator.comparingDouble(History.Request::at))
                 .forEach(request -> {
@@ -120,8 +123,8 @@ final class SessionRules {
                         || history.round.paused(move.since(), move.until())
                         || (history.backend.hasOption("retry-on")
                                 && history.requests(move.since(), move.until())
-                                        .map(History.Request::visit)
-                                        .anyMatch(visit ->
-                                                visit.user() == move.client() && visit.page() != Traffic.Page.USUAL)));
+                                        .map(History.Request::pageRequest)
+                                        .anyMatch(pageRequest -> pageRequest.user() == move.client()
+                                                && pageRequest.page() != Traffic.Page.USUAL)));
     }
 }

@@ -71,7 +71,7 @@ class SessionRulesTest {
         return new History.Request(
                 at,
                 at + 0.1,
-                new Traffic.Visit(1, Traffic.Page.USUAL),
+                new Traffic.PageRequest(1, Traffic.Page.USUAL),
                 new Response(Outcome.SERVED, 0),
                 new Response(Outcome.SERVED, ourServer));
     }

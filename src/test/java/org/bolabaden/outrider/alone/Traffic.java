@@ -18,7 +18,7 @@ record Traffic(
         CART
     }
 
-    record Visit(int user, Page page) {
+    record PageRequest(int user, Page page) {
         boolean isBroken() {
             return page == Page.BROKEN || page == Page.CART;
         }
@@ -38,15 +38,15 @@ record Traffic(
     }
 
     /** The cart is broken from the first episode to the last. */
-    Visit visit(int number, DrawnBackend backend) {
+    PageRequest pageRequest(int number, DrawnBackend backend) {
         Dice dice = new Dice(seed * 100_000 + number);
         if (number > rate * Story.BEGIN && number < rate * Story.END && dice.percent(cartPercent)) {
-            return new Visit(0, Page.CART);
+            return new PageRequest(0, Page.CART);
         }
         boolean burst = burstAt >= 0 && number >= burstAt && number < burstAt + 8;
         Page page = burst || dice.percent(brokenPercent)
                 ? Page.BROKEN
                 : dice.percent(missingPercent) ? Page.MISSING : Page.USUAL;
-        return new Visit(1 + dice.below(backend.affinity().hasSessions() ? USERS_WITH_SESSIONS : 1000), page);
+        return new PageRequest(1 + dice.below(backend.affinity().hasSessions() ? USERS_WITH_SESSIONS : 1000), page);
     }
 }

@@ -49,7 +49,7 @@ class AYearOutsideIT {
         sidecar.close();
     }
 
-    private List<String> news(String name) {
+    private List<String> events(String name) {
         return sidecar.events().stream()
                 .skip(read)
                 .filter(event -> event.path("event").asText().equals(name))
@@ -61,10 +61,10 @@ class AYearOutsideIT {
     private void isToldOnce(String trouble, String remedy, Callable<?> mending, String over) throws Exception {
         await().atMost(Sidecar.TIMEOUT)
                 .during(Duration.ofSeconds(3))
-                .until(() -> !news(trouble).isEmpty());
+                .until(() -> !events(trouble).isEmpty());
         mending.call();
-        await().atMost(Sidecar.TIMEOUT).until(() -> !news(over).isEmpty());
-        assertThat(news(trouble)).singleElement().asString().contains(remedy);
+        await().atMost(Sidecar.TIMEOUT).until(() -> !events(over).isEmpty());
+        assertThat(events(trouble)).singleElement().asString().contains(remedy);
         read = sidecar.events().size();
     }
 
@@ -107,7 +107,7 @@ class AYearOutsideIT {
                     .awaitEvent("dns_updated", any -> true);
             read = sidecar.events().size();
         }
-        await().atMost(Sidecar.TIMEOUT).until(() -> !news("dns_failed").isEmpty());
+        await().atMost(Sidecar.TIMEOUT).until(() -> !events("dns_failed").isEmpty());
 
         try (var _ = new NamedServer(directory, NamedServer.Program.POWERDNS, port)) {
             isToldOnce("dns_failed", "correct dns.server", () -> "by itself", "dns_updated");
@@ -130,7 +130,7 @@ class AYearOutsideIT {
                                 .formatted(port, own.certificate(), own.key()),
                         "TCP:" + URI.create(host.url("")).getAuthority())) {
             sidecar.watcher("node: node1\n")
-                    .environment("GIT_SSL_CAINFO", pki.authority().toString())
+                    .environment("GIT_SSL_CAINFO", pki.ca().toString())
                     .environment("no_proxy", "127.0.0.1")
                     .write("token", "the-first-token")
                     .write(
@@ -143,7 +143,7 @@ class AYearOutsideIT {
 
             host.wantsFromTheNextPostOn("the-second-token");
             await().atMost(Sidecar.TIMEOUT)
-                    .until(() -> !news("registry_fetch_failed").isEmpty());
+                    .until(() -> !events("registry_fetch_failed").isEmpty());
             DirectoryListing.delete(remote);
             String commit = new GitRepository(Files.createDirectory(remote), "sha256")
                     .write("services.yaml", "version: 1\n# later\n")
@@ -172,12 +172,12 @@ class AYearOutsideIT {
                 directory,
                 port,
                 "redis-server --bind 127.0.0.1 --port 0 --tls-port %d --tls-cert-file %s --tls-key-file %s --tls-ca-cert-file %s"
-                        .formatted(port, server.certificate(), server.key(), pki.authority())
+                        .formatted(port, server.certificate(), server.key(), pki.ca())
                         .split(" "))) {
             sidecar.services("version: 1\nnodes: {node1: {address: 127.0.0.1}, node2: {address: 127.0.0.2}}\n")
                     .watcher(
                             "node: node1%npeers: {via: redis, interval: 500ms, redis: {address: \"127.0.0.1:%d\", ca_file: %s, certificate: %s, key: %s}}%n"
-                                    .formatted(port, pki.authority(), own.certificate(), own.key()))
+                                    .formatted(port, pki.ca(), own.certificate(), own.key()))
                     .start();
 
             isToldOnce("peer_store_lost", "certificate and key", () -> pki.issue("node1"), "peer_store_back");

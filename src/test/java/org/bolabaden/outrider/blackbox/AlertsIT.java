@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class AlertsIT {
     /**
-     * These take networks, clients or an edge of their own. IsolationIT, PeerStoreIT, VisitorsResultsIT and
+     * These take networks, clients or an edge of their own. IsolationIT, PeerStoreIT, ClientResultsIT and
      * EdgeCertificateIT look at their metrics, and promtool tests their rules.
      */
     private static final Set<String> NOT_BROKEN_HERE = Set.of(
@@ -322,10 +322,10 @@ class AlertsIT {
                         one.port(),
                         flapping.port(),
                         ports.get("ends-soon"),
-                        endsSoon.authority(),
+                        endsSoon.ca(),
                         endsSoon.port(),
                         ports.get("ends-now"),
-                        endsNow.authority(),
+                        endsNow.ca(),
                         endsNow.port(),
                         ports.get("redis-main"),
                         sentinels,
@@ -344,7 +344,7 @@ class AlertsIT {
     }
 
     @Test
-    void whatIsBrokenFiresAndIsOverWhenItIsMended() throws IOException {
+    void whatIsBrokenFiresAndIsOverWhenItIsFixed() throws IOException {
         prometheus.awaitNone("up == 0 or outrider_haproxy_up == 0", TIMEOUT);
         // From the start, no server of redis-role reports the role master.
         prometheus.awaitFired("OutriderNoPrimaryOffered", "master=\"redis-role\"", TIMEOUT);

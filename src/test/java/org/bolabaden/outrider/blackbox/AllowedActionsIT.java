@@ -130,7 +130,7 @@ class AllowedActionsIT {
     }
 
     private static Regulars clients(String backend) {
-        return new Regulars(2, () -> ComparedHaproxy.visit(haproxy.port("to-" + backend)));
+        return new Regulars(2, () -> ComparedHaproxy.request(haproxy.port("to-" + backend)));
     }
 
     private static List<ServerState> servers(String backend) {

@@ -64,7 +64,7 @@ class ApiTlsIT {
         Files.writeString(directory.resolve("token"), "correct-horse-battery");
         Pki.exchange(node.certificate(), directory.resolve("own.pem"));
         Pki.exchange(node.key(), directory.resolve("own.key"));
-        Pki.exchange(ours.authority(), directory.resolve("ca.pem"));
+        Pki.exchange(ours.ca(), directory.resolve("ca.pem"));
         sidecar = new Sidecar(directory);
         sidecar.write("watcher.yaml", """
                         node: n1
@@ -74,7 +74,7 @@ class ApiTlsIT {
                           listen: "127.0.0.1:%d"
                           token_file: token
                           tls: {certificate_file: own.pem, key_file: own.key, client_ca_file: ca.pem}
-                        """.formatted(ours.authority(), sidecar.port()))
+                        """.formatted(ours.ca(), sidecar.port()))
                 .services("""
                         version: 1
                         tcp:
@@ -89,16 +89,16 @@ class ApiTlsIT {
     }
 
     /** What curl got; status 0: no response at all. */
-    private record Answer(int exit, int status, String body) {}
+    private record Response(int exit, int status, String body) {}
 
-    private Answer curl(String path, String... options) {
+    private Response curl(String path, String... options) {
         List<String> arguments = new ArrayList<>(List.of(
                 "-sS",
                 "-m",
                 "20",
                 "--path-as-is",
                 "--cacert",
-                ours.authority().toString(),
+                ours.ca().toString(),
                 "-w",
                 "\n%{method} %{content_type}\n%{http_code}"));
         arguments.addAll(List.of(options));
@@ -111,15 +111,15 @@ class ApiTlsIT {
         if (ended.exit() == 0) {
             int end = ended.text().lastIndexOf('\n', last - 1);
             String[] asked = ended.text().substring(end + 1, last).split(" ", 2);
-            DescribedAnswers.checked(
+            DescribedResponses.checked(
                     asked[0],
                     path,
-                    new Sidecar.Answer(status, asked[1], ended.text().substring(0, end)));
+                    new Sidecar.Response(status, asked[1], ended.text().substring(0, end)));
         }
-        return new Answer(ended.exit(), status, ended.text());
+        return new Response(ended.exit(), status, ended.text());
     }
 
-    private Answer curlAs(Pki.Issued who, String path) {
+    private Response curlAs(Pki.Issued who, String path) {
         return curl(
                 path, "--cert", who.certificate().toString(), "--key", who.key().toString());
     }
@@ -129,13 +129,13 @@ class ApiTlsIT {
     }
 
     @Test
-    void onlyWhoShowsACertificateOfTheAuthorityIsToldAnything() throws IOException {
+    void onlyWhoShowsACertificateOfTheCaIsToldAnything() throws IOException {
         start();
         Pki.Issued strange = new Pki(shared.resolve("theirs")).issue("stranger");
         Pki.Issued late = ours.expired("late");
 
         assertThat(curlAs(caller, STATUS).status()).isEqualTo(200);
-        Answer nobody = curl(STATUS);
+        Response nobody = curl(STATUS);
         assertThat(nobody.status()).isEqualTo(403);
         assertThat(nobody.body()).contains("api.tls.client_ca_file").doesNotContain("backends");
         for (String path : List.of(
@@ -148,7 +148,7 @@ class ApiTlsIT {
             assertThat(curl(path).status()).as(path).isEqualTo(403);
         }
         for (Pki.Issued refused : List.of(strange, late)) {
-            Answer response = curlAs(refused, STATUS);
+            Response response = curlAs(refused, STATUS);
             assertThat(response.exit()).as(response.body()).isNotZero();
             assertThat(response.body()).contains("alert");
         }
@@ -237,17 +237,17 @@ class ApiTlsIT {
     }
 
     @Test
-    void callersOfAnAuthorityThatIsExchangedAreShutOutOnTheConnectionsThatTheyHaveToo() throws Exception {
+    void callersOfACaThatIsExchangedAreShutOutOnTheConnectionsThatTheyHaveToo() throws Exception {
         start();
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
                 PemFiles.credentials(new HealthCheckTlsSettings.Credentials(caller.certificate(), caller.key())),
-                PemFiles.authorities(ours.authority()),
+                PemFiles.cas(ours.ca()),
                 null);
         try (SSLSocket kept = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", sidecar.port())) {
             assertThat(ask(kept)).contains(" 200 ");
 
-            Pki.exchange(new Pki(shared.resolve("successor")).authority(), directory.resolve("ca.pem"));
+            Pki.exchange(new Pki(shared.resolve("successor")).ca(), directory.resolve("ca.pem"));
             sidecar.awaitEvent("certificate_renewed", event -> true);
 
             assertThat(ask(kept)).contains(" 403 ");

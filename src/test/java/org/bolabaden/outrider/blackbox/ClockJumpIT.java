@@ -114,7 +114,7 @@ class ClockJumpIT {
     }
 
     private int drain(String target, String body) throws IOException, InterruptedException {
-        return DescribedAnswers.checked(HTTP.send(
+        return DescribedResponses.checked(HTTP.send(
                         HttpRequest.newBuilder(
                                         URI.create("http://127.0.0.1:" + sidecar.port() + "/api/v1/drains/" + target))
                                 .PUT(HttpRequest.BodyPublishers.ofString(body))

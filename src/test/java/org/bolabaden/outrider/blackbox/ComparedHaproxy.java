@@ -59,13 +59,13 @@ final class ComparedHaproxy implements AutoCloseable {
         Map<String, Set<String>> responses = new TreeMap<>();
         ports.forEach((kind, port) -> responses.put(
                 kind,
-                Stream.generate(() -> kind.startsWith("redis") ? write(port) : visit(port))
+                Stream.generate(() -> kind.startsWith("redis") ? write(port) : request(port))
                         .limit(REQUESTS)
                         .collect(Collectors.toCollection(TreeSet::new))));
         return responses;
     }
 
-    static String visit(int port) {
+    static String request(int port) {
         String response = exchange(port, "GET / HTTP/1.0\r\nCookie: SERVER=two\r\n\r\n");
         return response.matches("(?s)HTTP/1.. 200.*")
                 ? response.lines().toList().getLast()

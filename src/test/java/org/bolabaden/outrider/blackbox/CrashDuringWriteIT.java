@@ -171,7 +171,7 @@ class CrashDuringWriteIT {
 
     private HttpResponse<String> ask(String method, String path, String body) throws IOException {
         try {
-            return DescribedAnswers.checked(HTTP.send(
+            return DescribedResponses.checked(HTTP.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + sidecar.port() + path))
                             .timeout(Sidecar.TIMEOUT)
                             .method(method, HttpRequest.BodyPublishers.ofString(body))

@@ -92,7 +92,7 @@ class DaemonIT {
     }
 
     @Test
-    void aMendedModeOrOwnerIsNoticed() throws IOException {
+    void aFixedModeOrOwnerIsNoticed() throws IOException {
         assumeRoot();
         chmod(directory, "rwxr-xr-x");
         Files.setAttribute(Files.createDirectory(directory.resolve("state")), "unix:uid", Integer.valueOf(STRANGER));

@@ -67,19 +67,19 @@ class DiscoveryIT {
     private static void awaitEverywhere(String host, String path, String response, String... options) {
         NODES.forEach(node -> await(node.name())
                 .atMost(Sidecar.TIMEOUT)
-                .until(() -> node.visit(host, path, options), response::equals));
+                .until(() -> node.request(host, path, options), response::equals));
     }
 
-    private static Set<String> answers(int node, String host, int visits) {
-        return IntStream.range(0, visits)
-                .mapToObj(visit -> node(node).visit(host, "/"))
+    private static Set<String> answers(int node, String host, int requests) {
+        return IntStream.range(0, requests)
+                .mapToObj(request -> node(node).request(host, "/"))
                 .collect(Collectors.toSet());
     }
 
     /** Sends requests to a node until that answers; each client before is served too. */
     private static void awaitWithoutLoss(int number, String host, String response) {
         await(node(number).name()).atMost(Sidecar.TIMEOUT).until(() -> {
-            String got = node(number).visit(host, "/");
+            String got = node(number).request(host, "/");
             assertThat(got).contains(" on node");
             return got.equals(response);
         });
@@ -92,8 +92,8 @@ class DiscoveryIT {
 
         awaitEverywhere(host, "/", "wiki on node1", "-u", "me:password");
         NODES.forEach(node -> {
-            assertThat(node.visit(host, "/")).isEqualTo("401");
-            assertThat(node.visit(host, "/", "-H", "X-Outrider-Hop: 1")).isEqualTo("401");
+            assertThat(node.request(host, "/")).isEqualTo("401");
+            assertThat(node.request(host, "/", "-H", "X-Outrider-Hop: 1")).isEqualTo("401");
         });
         assertThat(node(3).sidecar().get("/api/v1/discovered").body())
                 .contains("\"nodes\":[\"node1\"]", "\"login\":true");
@@ -114,7 +114,7 @@ class DiscoveryIT {
         String host = "shop.example.org";
         node(1).run("shop", rule(host), "127.0.0.24", PORT);
         node(2).run("shop", rule(host), "127.0.0.25", PORT);
-        await().atMost(Sidecar.TIMEOUT).until(() -> !node(3).visit(host, "/").equals("404"));
+        await().atMost(Sidecar.TIMEOUT).until(() -> !node(3).request(host, "/").equals("404"));
         awaitWithoutLoss(3, host, "shop on node1");
         awaitWithoutLoss(3, host, "shop on node2");
 
@@ -156,7 +156,8 @@ class DiscoveryIT {
             String backend = host + "/127.0.0.1:" + node(1).traefik().port("websecure");
             node(1).awaitHealthy(host, 2);
             node(2).awaitHealthy(host, 2);
-            CompletableFuture<String> visit = container.inBackground(() -> node(1).visit(host, "/held", "-m", "120"));
+            CompletableFuture<String> request =
+                    container.inBackground(() -> node(1).request(host, "/held", "-m", "120"));
             await().atMost(Sidecar.TIMEOUT).until(container::isHolding);
 
             node(2).sidecar().drain(backend);
@@ -175,7 +176,7 @@ class DiscoveryIT {
             assertThat(Artefact.runIn(node(2).sidecar().directory(), "drain", backend, "--wait")
                             .exit())
                     .isZero();
-            assertThat(visit).succeedsWithin(Sidecar.TIMEOUT).isEqualTo("held on node1");
+            assertThat(request).succeedsWithin(Sidecar.TIMEOUT).isEqualTo("held on node1");
             node(2).sidecar().undrain(backend);
         }
     }
@@ -189,7 +190,7 @@ class DiscoveryIT {
         node(1).awaitHealthy(host, 2);
 
         here.kill();
-        await().atMost(Sidecar.TIMEOUT).until(() -> node(1).visit(host, "/"), "sick on node2"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node(1).request(host, "/"), "sick on node2"::equals);
 
         here.start();
         awaitWithoutLoss(1, host, "sick on node1");
@@ -205,7 +206,7 @@ class DiscoveryIT {
 
         here.kill();
         await().atMost(Sidecar.TIMEOUT)
-                .until(() -> node(1).visit(host, "/", "-u", "me:password"), "guarded on node2"::equals);
+                .until(() -> node(1).request(host, "/", "-u", "me:password"), "guarded on node2"::equals);
     }
 
     /** The owner's list sees the third node, whose own file for Traefik knows of no list. */
@@ -217,15 +218,15 @@ class DiscoveryIT {
 
         node(3).sidecar().stop();
         node(1).pass("nearby", "nearby");
-        await().atMost(Sidecar.TIMEOUT).until(() -> node(3).visit(host, "/"), "418"::equals);
-        await().atMost(Sidecar.TIMEOUT).until(() -> node(2).visit(host, "/"), "nearby on node1"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node(3).request(host, "/"), "418"::equals);
+        await().atMost(Sidecar.TIMEOUT).until(() -> node(2).request(host, "/"), "nearby on node1"::equals);
 
         node(3).sidecar().launch();
         awaitEverywhere(host, "/", "nearby on node1");
     }
 
     @Test
-    void whoWaitsForNewsOfANodeHearsThemAtOnceAndIsNotAnsweredBefore() throws IOException, InterruptedException {
+    void whoWaitsForEventsOfANodeHearsThemAtOnceAndIsNotAnsweredBefore() throws IOException, InterruptedException {
         String host = "news.example.org";
         Instant began = Instant.now();
         node(1).run("news", rule(host), "127.0.0.29", PORT);
@@ -271,7 +272,7 @@ class DiscoveryIT {
 
         node(3).beginAnew();
         await().atMost(Sidecar.TIMEOUT).until(() -> {
-            assertThat(node(3).visit(host, "/")).isEqualTo("lasting on node1");
+            assertThat(node(3).request(host, "/")).isEqualTo("lasting on node1");
             return node(3).sidecar().isAnswering()
                     && node(3).sidecar().get("/api/v1/discovered").body().contains(host);
         });

@@ -92,7 +92,7 @@ class DistributionIT {
                         .openConnection();
         connection.setRequestMethod("POST");
         connection.setReadTimeout(60_000);
-        return DescribedAnswers.checked(connection).json();
+        return DescribedResponses.checked(connection).json();
     }
 
     private Artefact.Ended outrider(String... arguments) {
@@ -116,9 +116,9 @@ class DistributionIT {
             double[] missed = {0};
             int pushed = port;
             await().atMost(Sidecar.TIMEOUT).until(() -> {
-                double looks = metric(unchanged);
+                double fetches = metric(unchanged);
                 boolean live = serves(pushed);
-                missed[0] = live ? missed[0] : looks - before;
+                missed[0] = live ? missed[0] : fetches - before;
                 return live;
             });
 
@@ -224,9 +224,9 @@ class DistributionIT {
         Artefact.Ended back = outrider("rollback");
         assertThat(back.exit()).as(back.toString()).isZero();
         awaitServed(7200);
-        double looks = metric("outrider_distribution_fetches_total{result=\"unchanged\",}");
+        double fetches = metric("outrider_distribution_fetches_total{result=\"unchanged\",}");
         await().atMost(Sidecar.TIMEOUT)
-                .until(() -> metric("outrider_distribution_fetches_total{result=\"unchanged\",}") >= looks + 3);
+                .until(() -> metric("outrider_distribution_fetches_total{result=\"unchanged\",}") >= fetches + 3);
         assertThat(serves(7200)).isTrue();
         reload();
         assertThat(serves(7200)).isTrue();

@@ -143,7 +143,7 @@ class DrainIT {
         return sidecar.get("/api/v1/drains").json();
     }
 
-    private static Sidecar.Answer change(String method, String path, String body, boolean withToken) {
+    private static Sidecar.Response change(String method, String path, String body, boolean withToken) {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + sidecar.port() + "/api/v1/drains/" + path))
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
@@ -152,8 +152,8 @@ class DrainIT {
         }
         try {
             HttpResponse<String> response =
-                    DescribedAnswers.checked(HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()));
-            return new Sidecar.Answer(
+                    DescribedResponses.checked(HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()));
+            return new Sidecar.Response(
                     response.statusCode(),
                     response.headers().firstValue("Content-Type").orElse(""),
                     response.body());
@@ -162,11 +162,11 @@ class DrainIT {
         }
     }
 
-    private static Sidecar.Answer drain(String target, String body) {
+    private static Sidecar.Response drain(String target, String body) {
         return change("PUT", target, body, true);
     }
 
-    private static Sidecar.Answer undrain(String target) {
+    private static Sidecar.Response undrain(String target) {
         return change("DELETE", target, "", true);
     }
 
@@ -232,7 +232,7 @@ class DrainIT {
 
     @Test
     void aDrainEndsByItself() {
-        Sidecar.Answer response = drain("site%2F" + one.endpoint(), "{\"for\": \"2s\"}");
+        Sidecar.Response response = drain("site%2F" + one.endpoint(), "{\"for\": \"2s\"}");
 
         assertThat(response.json().path("target").asText()).isEqualTo("site/" + one.endpoint());
         await().atMost(TIMEOUT).until(() -> state(one) == Admin.DRAIN);
@@ -248,7 +248,7 @@ class DrainIT {
     void theLastHealthyBackendIsDrainedByForceAlone() {
         drain("site/" + one.endpoint(), "");
 
-        Sidecar.Answer refused = drain(two.endpoint().split(":")[0], "");
+        Sidecar.Response refused = drain(two.endpoint().split(":")[0], "");
         Artefact.Ended told = outrider("drain", "site", "--json");
 
         assertThat(refused.status()).isEqualTo(409);

@@ -35,9 +35,9 @@ class EdgeCertificateIT {
 
     @Test
     void anExpiredCertificateIsReportedAndCostsThePublicRecordUntilItIsRenewed() throws Exception {
-        TestAuthority authority = new TestAuthority(directory.resolve("ca"));
+        TestAuthority ca = new TestAuthority(directory.resolve("ca"));
         Path certificate = Files.writeString(
-                directory.resolve("edge.pem"), authority.issueFor(-91, -1, NAME).withKey());
+                directory.resolve("edge.pem"), ca.issueFor(-91, -1, NAME).withKey());
         Path rendered = directory.resolve("http.cfg");
         try (CloudflareStandIn zone = new CloudflareStandIn();
                 Edge haproxy = new Edge(HaproxyVersion.V2_6, rendered);
@@ -59,7 +59,7 @@ class EdgeCertificateIT {
             zone.put(NAME, "A", "203.0.113.2", "outrider node=node2");
             awaitRecords(zone, OTHER);
 
-            renew(certificate, authority.issueFor(-85, 5, NAME));
+            renew(certificate, ca.issueFor(-85, 5, NAME));
             awaitRecords(zone, OWN, OTHER);
             assertThat(Artefact.runIn(directory, "status").out())
                     .contains("The certificate for " + NAME + " expires in 4 days");
@@ -132,8 +132,8 @@ class EdgeCertificateIT {
     private void renew(Path certificate, TestAuthority.Issued next) throws IOException {
         RuntimeSocket socket = new RuntimeSocket(edge.socket().toString(), Sidecar.TIMEOUT);
         Files.writeString(certificate, next.withKey());
-        socket.say("set ssl cert " + certificate + " <<\n" + next.withKey());
-        assertThat(socket.say("commit ssl cert " + certificate)).contains("Success!");
+        socket.request("set ssl cert " + certificate + " <<\n" + next.withKey());
+        assertThat(socket.request("commit ssl cert " + certificate)).contains("Success!");
     }
 
     private static void awaitRecords(CloudflareStandIn zone, String... records) {

@@ -198,7 +198,7 @@ class FalsePeerIT {
         HttpURLConnection connection = open(one, "/api/v1/local");
         connection.setRequestProperty("Authorization", authorization);
         connection.setRequestProperty("User-Agent", "outrider");
-        return DescribedAnswers.checked(connection).status();
+        return DescribedResponses.checked(connection).status();
     }
 
     private static int put(Sidecar sidecar, String path, String body) throws IOException {
@@ -206,7 +206,7 @@ class FalsePeerIT {
         connection.setRequestMethod("PUT");
         connection.setDoOutput(true);
         connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
-        return DescribedAnswers.checked(connection).status();
+        return DescribedResponses.checked(connection).status();
     }
 
     private static HttpURLConnection open(Sidecar sidecar, String path) throws IOException {

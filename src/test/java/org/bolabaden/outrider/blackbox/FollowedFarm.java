@@ -154,8 +154,8 @@ final class FollowedFarm implements AutoCloseable {
     }
 
     /** Returns how many of six clients each server has answered. */
-    static Map<String, Long> visits(int port) {
-        return Stream.generate(() -> ComparedHaproxy.visit(port))
+    static Map<String, Long> requests(int port) {
+        return Stream.generate(() -> ComparedHaproxy.request(port))
                 .limit(6)
                 .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
     }

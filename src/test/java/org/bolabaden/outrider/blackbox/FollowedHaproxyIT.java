@@ -3,10 +3,10 @@ package org.bolabaden.outrider.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitStatuses;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitVerdict;
+import static org.bolabaden.outrider.blackbox.FollowedFarm.requests;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.soon;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.statuses;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.type;
-import static org.bolabaden.outrider.blackbox.FollowedFarm.visits;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class FollowedHaproxyIT {
     }
 
     private static void awaitTheFilesSpread() {
-        soon(() -> assertThat(visits(farm.webPort))
+        soon(() -> assertThat(requests(farm.webPort))
                 .isEqualTo(
                         Map.of(farm.web.get(0).toString(), 4L, farm.web.get(1).toString(), 2L)));
     }
@@ -75,7 +75,7 @@ class FollowedHaproxyIT {
     void theFilesOwnCheckTakesAServerOutOnceClientsFailAndTheBackupWaits() {
         awaitTheFilesSpread();
         farm.web.getFirst().answer(503);
-        soon(() -> assertThat(visits(farm.webPort))
+        soon(() -> assertThat(requests(farm.webPort))
                 .containsOnlyKeys(farm.web.get(1).toString()));
         sidecar.awaitEvent(
                 "backend_down", event -> event.path("reason").asText().contains("status:503"));
@@ -86,7 +86,7 @@ class FollowedHaproxyIT {
     @Test
     void aServerIsDrainedByItsNameInHaproxy() throws Exception {
         sidecar.drain("Web_Farm/two");
-        soon(() -> assertThat(visits(farm.webPort))
+        soon(() -> assertThat(requests(farm.webPort))
                 .containsOnlyKeys(farm.web.getFirst().toString()));
         sidecar.undrain("Web_Farm/two");
         awaitTheFilesSpread();
@@ -137,13 +137,13 @@ class FollowedHaproxyIT {
     @Test
     void anUnknownTcpServerIsAskedOnlyWhenClientsFailAndAKillLeavesNoTrace() throws Exception {
         farm.ssh.getLast().close();
-        soon(() -> assertThat(visits(farm.sshPort))
+        soon(() -> assertThat(requests(farm.sshPort))
                 .containsOnlyKeys(farm.ssh.getFirst().toString()));
         assertThat(farm.ssh.getFirst().bareConnections()).isLessThanOrEqualTo(1);
         sidecar.kill();
         farm.ssh.getLast().start();
         sidecar.start("--haproxy", farm.haproxy.socket());
-        soon(() -> assertThat(visits(farm.sshPort).values()).containsExactly(3L, 3L));
+        soon(() -> assertThat(requests(farm.sshPort).values()).containsExactly(3L, 3L));
     }
 
     @Test

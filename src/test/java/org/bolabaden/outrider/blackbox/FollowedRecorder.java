@@ -55,7 +55,7 @@ class FollowedRecorder {
 
     private static void sendRequestsUntil(RecordedPool pool, ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-            FollowedFarm.visits(pool.haproxy.port("in"));
+            FollowedFarm.requests(pool.haproxy.port("in"));
             assertion.run();
         });
     }

@@ -103,7 +103,7 @@ class FollowedRoutineIT {
     }
 
     private static Regulars clients(String backend) {
-        return new Regulars(3, () -> ComparedHaproxy.visit(haproxy.port("to-" + backend)));
+        return new Regulars(3, () -> ComparedHaproxy.request(haproxy.port("to-" + backend)));
     }
 
     @Test

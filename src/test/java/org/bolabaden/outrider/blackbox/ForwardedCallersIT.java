@@ -182,8 +182,8 @@ class ForwardedCallersIT {
             byte[] received = socket.getInputStream().readAllBytes();
             String response = new String(received, StandardCharsets.UTF_8);
             boolean ofTheProxy =
-                    DescribedAnswers.header(response, "content-type").startsWith("text/html");
-            return ofTheProxy ? response : DescribedAnswers.checked("PUT " + DRAIN, received);
+                    DescribedResponses.header(response, "content-type").startsWith("text/html");
+            return ofTheProxy ? response : DescribedResponses.checked("PUT " + DRAIN, received);
         }
     }
 

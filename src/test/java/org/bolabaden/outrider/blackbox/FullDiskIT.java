@@ -106,7 +106,7 @@ class FullDiskIT {
     }
 
     private int drain(String target) throws IOException, InterruptedException {
-        return DescribedAnswers.checked(HTTP.send(
+        return DescribedResponses.checked(HTTP.send(
                         HttpRequest.newBuilder(
                                         URI.create("http://127.0.0.1:" + sidecar.port() + "/api/v1/drains/" + target))
                                 .PUT(HttpRequest.BodyPublishers.ofString("{\"force\": true}"))

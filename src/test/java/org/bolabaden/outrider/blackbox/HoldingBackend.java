@@ -34,8 +34,8 @@ final class HoldingBackend implements AutoCloseable {
     /**
      * Runs a request that this server will hold. It gets a thread of its own, since the common pool may have only one.
      */
-    CompletableFuture<String> inBackground(Supplier<String> visit) {
-        return CompletableFuture.supplyAsync(visit, threads);
+    CompletableFuture<String> inBackground(Supplier<String> request) {
+        return CompletableFuture.supplyAsync(request, threads);
     }
 
     boolean isHolding() {

@@ -37,11 +37,11 @@ class HostConnectionsIT {
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
     @Test
-    void aPrivateAuthorityOfTheHostCountsAndDeadAddressesArePassed() throws IOException, GeneralSecurityException {
+    void aPrivateCaOfTheHostCountsAndDeadAddressesArePassed() throws IOException, GeneralSecurityException {
         Fleet.requireRoot();
         Pki firm = new Pki(directory.resolve("firm"));
         Path certs = Files.createDirectories(directory.resolve("certs"));
-        Path bundle = Files.copy(firm.authority(), certs.resolve("ca-certificates.crt"));
+        Path bundle = Files.copy(firm.ca(), certs.resolve("ca-certificates.crt"));
         HttpsServer server = serve(firm.issue("server", "DNS:" + NAME));
         int port = server.getAddress().getPort();
         // The resolver sorts 127.0.0.1 to the front, since it is nearest to the source address.
@@ -60,7 +60,7 @@ class HostConnectionsIT {
             awaitFailure(sidecar, "other.example.org:" + port, "tls:name_mismatch");
             assertThat(asked).doesNotContain("stranger");
 
-            Files.writeString(bundle, Files.readString(new Pki(directory.resolve("another")).authority()));
+            Files.writeString(bundle, Files.readString(new Pki(directory.resolve("another")).ca()));
 
             awaitFailure(sidecar, "other.example.org:" + port, "tls:untrusted");
         } finally {

@@ -186,7 +186,7 @@ class HttpInterfaceIT {
 
     @Test
     void errorsAreProblemJson() {
-        Sidecar.Answer response = sidecar.get("/api/v1/services/nobody");
+        Sidecar.Response response = sidecar.get("/api/v1/services/nobody");
 
         assertThat(response.status()).isEqualTo(404);
         assertThat(response.type()).startsWith("application/problem+json");
@@ -204,7 +204,7 @@ class HttpInterfaceIT {
         "/openapi.yml, text/html, yaml"
     })
     void theInterfaceDescribesItself(String path, String accepted, String format) {
-        Sidecar.Answer response = sidecar.get(path, accepted);
+        Sidecar.Response response = sidecar.get(path, accepted);
 
         assertThat(response.type()).isEqualTo("application/" + format + ";charset=UTF-8");
         assertThat(response.body()).contains(format.equals("json") ? "\"/api/v1/status\" :" : "/api/v1/status:");

@@ -102,7 +102,7 @@ class IsolationIT {
         JsonNode status = sidecar.get("/api/v1/status").json();
         assertThat(status.path("status").asText()).isEqualTo("degraded");
         assertThat(status.path("isolation").path("reason").asText()).contains("seems to be isolated");
-        Sidecar.Answer ready = sidecar.get("/health/ready");
+        Sidecar.Response ready = sidecar.get("/health/ready");
         assertThat(ready.status()).isEqualTo(200);
         assertThat(ready.body()).containsPattern("\"isolated\": ?true");
         assertThat(sidecar.backend(ONE).path("status").asText()).isEqualTo("up");

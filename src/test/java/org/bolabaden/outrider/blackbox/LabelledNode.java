@@ -80,7 +80,7 @@ final class LabelledNode implements AutoCloseable {
                         traefik.provided().resolve("outrider.yaml"),
                         api,
                         traefik.port("websecure"),
-                        pki.authority()));
+                        pki.ca()));
     }
 
     /** Starts an application here, with labels for that rule. */
@@ -164,7 +164,7 @@ final class LabelledNode implements AutoCloseable {
     }
 
     /** Sends an HTTPS request to this node. Returns the first line of the body, or the status if that is not 200. */
-    String visit(String host, String path, String... options) {
+    String request(String host, String path, String... options) {
         int port = traefik.port("websecure");
         List<String> arguments = new ArrayList<>(List.of(
                 "-sS",
@@ -173,7 +173,7 @@ final class LabelledNode implements AutoCloseable {
                 "-w",
                 "\n%{http_code}",
                 "--cacert",
-                pki.authority().toString(),
+                pki.ca().toString(),
                 "--resolve",
                 host + ":" + port + ":127.0.0.1"));
         arguments.addAll(List.of(options));

@@ -60,7 +60,7 @@ class LongDrawnFarms {
         DoubleSupplier clock = () -> (System.nanoTime() - began.get()) / 1e9;
         try (WrittenPool alone = pool(farm, requests, clock);
                 WrittenPool managed = pool(farm, requests, clock)) {
-            managed.steer(directory, "elsewhere", "");
+            managed.manage(directory, "elsewhere", "");
             began.set(System.nanoTime());
             List<CompletableFuture<Double>> runs = Stream.of(alone, managed)
                     .map(pool -> CompletableFuture.supplyAsync(
@@ -108,7 +108,7 @@ class LongDrawnFarms {
             String path = "/" + number;
             QueuedApplication.sleep(seconds(at - clock.getAsDouble()));
             CompletableFuture<Double> cost = CompletableFuture.supplyAsync(
-                    () -> pool.visit(path).equals("served") ? clock.getAsDouble() - at : FarmRun.TIMEOUT,
+                    () -> pool.request(path).equals("served") ? clock.getAsDouble() - at : FarmRun.TIMEOUT,
                     Thread::startVirtualThread);
             if (at >= farm.fault().from()) {
                 costs.add(cost.completeOnTimeout(FarmRun.TIMEOUT, (long) FarmRun.TIMEOUT, TimeUnit.SECONDS));

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The README's command beside Debian's HAProxy under traffic, for each way to get Outrider without Docker. The clone and
- * the JVM package are built from the last commit. The native package is the one in {@code target}.
+ * The README's command beside Debian's HAProxy under traffic, for each way to get Outrider without Docker. The clone
+ * and the JVM package are built from the last commit. The native package is the one in {@code target}.
  */
 @Timeout(1_800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -135,7 +135,9 @@ class LongInstalledMainJob {
                 .allSatisfy(load -> assertThat(load.failures(SERVERS)).isEmpty());
     }
 
-    /** Adds a site to Debian's haproxy.cfg. With that {@code fall}, only Outrider takes a server out in a test's time. */
+    /**
+     * Adds a site to Debian's haproxy.cfg. With that {@code fall}, only Outrider takes a server out in a test's time.
+     */
     private void startHaproxy() throws IOException {
         one = closedAtTheEnd(new Nginx("one", directory).start());
         Files.writeString(

@@ -27,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Telegraf sends a running node's logs to VictoriaLogs by Loki's push protocol, with the stages of the shipped files for
- * Alloy and Promtail. That shows that the lines, the labels and the selectors fit. Loki and its shippers do not run.
+ * Telegraf sends a running node's logs to VictoriaLogs by Loki's push protocol, with the stages of the shipped files
+ * for Alloy and Promtail. That shows that the lines, the labels and the selectors fit. Loki and its shippers do not
+ * run.
  */
 @Timeout(600)
 class LongShippedLog {
@@ -166,7 +167,9 @@ class LongShippedLog {
                 selectors.size());
     }
 
-    /** Returns what the receiver should have of each line: the labels that the manual names, and the event's own time. */
+    /**
+     * Returns what the receiver should have of each line: the labels that the manual names, and the event's own time.
+     */
     private static List<Entry> entriesOf(Path log) throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (String line : Files.readAllLines(log)) {

@@ -61,7 +61,7 @@ class MaliciousClientsIT {
     private static String ask(String text) throws IOException {
         try (Socket socket = connect()) {
             say(socket, text);
-            return DescribedAnswers.checked(text, socket.getInputStream().readAllBytes());
+            return DescribedResponses.checked(text, socket.getInputStream().readAllBytes());
         }
     }
 

@@ -27,7 +27,7 @@ final class NamespaceClient implements AutoCloseable {
         }
     }
 
-    Sidecar.Answer ask(String method, String url, String accept, String body) {
+    Sidecar.Response ask(String method, String url, String accept, String body) {
         URI uri = URI.create(url);
         String target = uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
         Map<String, String> headers = Map.of("Host", uri.getRawAuthority(), "Accept", accept, "Connection", "close");
@@ -37,7 +37,7 @@ final class NamespaceClient implements AutoCloseable {
             new HttpMessage(method + " " + target + " HTTP/1.1", headers, body).writeTo(socket.getOutputStream());
             HttpMessage response = HttpMessage.readFrom(new BufferedInputStream(socket.getInputStream()), false);
             int status = Integer.parseInt(response.firstLine().split(" ", 3)[1]);
-            return new Sidecar.Answer(status, response.header("Content-Type"), response.body());
+            return new Sidecar.Response(status, response.header("Content-Type"), response.body());
         } catch (IOException failed) {
             throw new AssertionError(method + " " + url + ": " + failed, failed);
         }

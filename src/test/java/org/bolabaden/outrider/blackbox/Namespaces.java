@@ -181,12 +181,12 @@ public final class Namespaces implements AutoCloseable {
     }
 
     /** Sends a GET request from that host. */
-    public Sidecar.Answer get(String host, String url, String accept) {
+    public Sidecar.Response get(String host, String url, String accept) {
         return clientOn(host).ask("GET", url, accept, "");
     }
 
     /** Sends a request with that method and body from that host. */
-    public Sidecar.Answer send(String host, String method, String url, String body) {
+    public Sidecar.Response send(String host, String method, String url, String body) {
         return clientOn(host).ask(method, url, "*/*", body);
     }
 

@@ -58,7 +58,7 @@ final class OpenApiDocument {
      * Returns what the document gets wrong about this answer. The page and the errors of unknown routes are not its
      * subject.
      */
-    List<String> mismatches(String method, String target, Sidecar.Answer response) {
+    List<String> mismatches(String method, String target, Sidecar.Response response) {
         String path = target.replaceFirst("\\?.*", "");
         Optional<JsonNode> operation = routes.stream()
                 .filter(route -> route.path.matcher(path).matches())
@@ -71,7 +71,7 @@ final class OpenApiDocument {
         return served ? List.of("the route is not listed") : List.of();
     }
 
-    private List<String> ofOperation(JsonNode responses, Sidecar.Answer reply) {
+    private List<String> ofOperation(JsonNode responses, Sidecar.Response reply) {
         String status = String.valueOf(reply.status());
         JsonNode response = responses.path(responses.has(status) ? status : status.charAt(0) + "XX");
         if (response.isMissingNode()) {

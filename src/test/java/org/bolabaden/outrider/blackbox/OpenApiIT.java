@@ -44,7 +44,7 @@ class OpenApiIT {
 
     @Test
     void theAnswersOfAllTestsAreChecked() {
-        assertThat(DescribedAnswers.isChecking())
+        assertThat(DescribedResponses.isChecking())
                 .as("the OpenAPI document is as new as the classes; ./mvnw package generates it")
                 .isTrue();
     }
@@ -116,7 +116,7 @@ class OpenApiIT {
             """)
     void anAnswerThatDiffersIsNoticed(String route, int status, String type, String body, String mismatch) {
         assertThat(new OpenApiDocument(document)
-                        .mismatches("GET", "/api/v1/" + route, new Sidecar.Answer(status, type, body)))
+                        .mismatches("GET", "/api/v1/" + route, new Sidecar.Response(status, type, body)))
                 .anyMatch(found -> found.contains(mismatch));
     }
 }

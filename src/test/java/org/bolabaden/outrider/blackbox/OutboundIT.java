@@ -153,7 +153,7 @@ class OutboundIT {
         connection.setRequestMethod(operation.method());
         connection.setRequestProperty("Accept", "application/json");
         connection.setReadTimeout(20_000);
-        return DescribedAnswers.checked(connection).status();
+        return DescribedResponses.checked(connection).status();
     }
 
     @Test

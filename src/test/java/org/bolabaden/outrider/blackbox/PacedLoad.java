@@ -25,19 +25,19 @@ final class PacedLoad implements AutoCloseable {
     private final long began = System.nanoTime();
     private volatile boolean stopped;
 
-    PacedLoad(List<Visitor.Target> targets) {
+    PacedLoad(List<HoldingClient.Target> targets) {
         for (int number = 0; number < CLIENTS; number++) {
-            Visitor.Target target = targets.get(number % targets.size());
+            HoldingClient.Target target = targets.get(number % targets.size());
             long first = began + number * PACE / CLIENTS;
-            clients.execute(() -> visit(target, first));
+            clients.execute(() -> request(target, first));
         }
     }
 
     /** A client that is late catches up, so that a stall does not lower the rate. */
-    private void visit(Visitor.Target target, long first) {
+    private void request(HoldingClient.Target target, long first) {
         long due = first;
         while (!stopped) {
-            try (Visitor client = new Visitor(target)) {
+            try (HoldingClient client = new HoldingClient(target)) {
                 for (int sent = 0; sent < PER_CONNECTION && client.isOpen(); sent++, due += PACE) {
                     LockSupport.parkNanos(due - System.nanoTime());
                     client.ask();

@@ -60,7 +60,7 @@ class PageIT {
     private static Nginx victim;
     private static Sidecar sidecar;
     /** One that wants a token. */
-    private static Sidecar guarded;
+    private static Sidecar withToken;
 
     private static Chromium chromium;
 
@@ -72,15 +72,15 @@ class PageIT {
         victim = new Nginx("victim", directory, "127.0.0.2", Sidecar.freePort()).start();
         String services = SERVICES.formatted(one.port(), two.port(), victim.port(), Sidecar.freePort());
         sidecar = sidecar("open", services);
-        guarded = sidecar("guarded", services)
+        withToken = sidecar("guarded", services)
                 .environment(
                         "OUTRIDER_API_TOKEN_FILE",
                         Files.writeString(directory.resolve("token"), "s3cret\n")
                                 .toString());
-        guarded.launch();
+        withToken.launch();
         sidecar.start();
         chromium = new Chromium();
-        guarded.awaitAnswer();
+        withToken.awaitAnswer();
     }
 
     private static Sidecar sidecar(String name, String services) throws IOException {
@@ -91,7 +91,7 @@ class PageIT {
 
     @AfterAll
     static void stopAll() {
-        Stream.of(chromium, sidecar, guarded, one, two, victim)
+        Stream.of(chromium, sidecar, withToken, one, two, victim)
                 .filter(Objects::nonNull)
                 .forEach(PageIT::close);
     }
@@ -171,7 +171,7 @@ class PageIT {
     }
 
     @Test
-    void itShowsWhoServesWhatAndTroublesFirst() {
+    void itShowsWhoServesWhatAndFaultsFirst() {
         Chromium.Window window = open(sidecar);
         Page page = window.page();
 
@@ -345,7 +345,7 @@ class PageIT {
 
     @Test
     void whoChangesSomethingIsAskedForTheToken() {
-        Page page = open(guarded).page();
+        Page page = open(withToken).page();
         shows(cell(page, "site.example", "n1"), "serves");
         Locator dialog = page.locator("#token");
 
@@ -392,15 +392,15 @@ class PageIT {
 
     @Test
     void aSidecarThatIsAwayIsToldAndFoundAgain() {
-        Page page = open(guarded).page();
+        Page page = open(withToken).page();
         shows(cell(page, "site.example", "n1"), "serves");
 
-        guarded.kill();
+        withToken.kill();
 
         shows(page.locator("#away"), "Last seen at");
         shows(page.locator("#live"), "No answer");
         shows(cell(page, "site.example", "n1"), "serves");
-        guarded.start();
+        withToken.start();
         gone(page.locator("#away"));
         shows(page.locator("#live"), "Live");
     }
@@ -451,11 +451,11 @@ class PageIT {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = with.apply(HttpRequest.newBuilder(URI.create(url(sidecar) + path)))
                     .build();
-            return DescribedAnswers.checked(client.send(
+            return DescribedResponses.checked(client.send(
                     request,
                     head -> head.headers().firstValue("Content-Encoding").isPresent()
                             ? HttpResponse.BodySubscribers.mapping(
-                                    HttpResponse.BodySubscribers.ofByteArray(), DescribedAnswers::unzipped)
+                                    HttpResponse.BodySubscribers.ofByteArray(), DescribedResponses::unzipped)
                             : HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8)));
         }
     }

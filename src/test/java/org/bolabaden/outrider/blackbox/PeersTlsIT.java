@@ -62,8 +62,8 @@ class PeersTlsIT {
                         """.formatted(
                                 name,
                                 sidecar.port(),
-                                trusted.authority(),
-                                pki.authority(),
+                                trusted.ca(),
+                                pki.ca(),
                                 shown.certificate(),
                                 shown.key(),
                                 otherName,
@@ -107,7 +107,7 @@ class PeersTlsIT {
     }
 
     @Test
-    void aNodeThatShowsACertificateOfAnotherAuthorityIsToldNothing() {
+    void aNodeThatShowsACertificateOfAnotherCaIsToldNothing() {
         start(one, "one", two, "two", pki, pki.issue("shown"));
         // Who takes that CA's certificates itself, so that its own commands can ask it.
         Pki theirs = new Pki(directory.resolve("theirs"));

@@ -65,7 +65,7 @@ public final class Pki {
                 "keyUsage=critical,keyCertSign,cRLSign");
     }
 
-    public Path authority() {
+    public Path ca() {
         return directory.resolve("ca.pem");
     }
 

@@ -32,7 +32,7 @@ class ReadTokenIT {
     /** An address of its own, so that the other tests are told what is wrong and not that it was too much. */
     private static final String GUESSER = "127.0.0.3";
 
-    private static final List<String> GUARDED = List.of(
+    private static final List<String> PROTECTED = List.of(
             "/",
             "/page/app.js",
             "/page/none.js",
@@ -91,7 +91,7 @@ class ReadTokenIT {
                     .write((line + " HTTP/1.1\r\nHost: localhost:" + sidecar.port() + "\r\nConnection: close\r\n" + more
                                     + "\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
-            return DescribedAnswers.checked(line, socket.getInputStream().readAllBytes());
+            return DescribedResponses.checked(line, socket.getInputStream().readAllBytes());
         }
     }
 
@@ -106,7 +106,7 @@ class ReadTokenIT {
 
     @Test
     void withoutATokenNothingIsShownButHealth() throws IOException {
-        for (String path : GUARDED) {
+        for (String path : PROTECTED) {
             for (String method : List.of("GET ", "HEAD ", "OPTIONS ")) {
                 assertThat(ask(method + path)).as(method + path).startsWith("HTTP/1.1 401");
             }

@@ -194,8 +194,10 @@ class RedactionIT {
             }
             var stream = connection.getResponseCode() < 400 ? connection.getInputStream() : connection.getErrorStream();
             String body = stream == null ? "" : new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-            DescribedAnswers.checked(
-                    method, route, new Sidecar.Answer(connection.getResponseCode(), connection.getContentType(), body));
+            DescribedResponses.checked(
+                    method,
+                    route,
+                    new Sidecar.Response(connection.getResponseCode(), connection.getContentType(), body));
             return connection.getHeaderFields() + body;
         } catch (IOException failed) {
             throw new UncheckedIOException(method + " " + route, failed);

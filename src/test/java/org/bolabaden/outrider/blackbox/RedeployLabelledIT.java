@@ -46,7 +46,7 @@ class RedeployLabelledIT {
             List<Thread> clients = both.stream()
                     .map(node -> Thread.ofPlatform().start(() -> {
                         while (!over.get()) {
-                            responses.add(node.visit(HOST, "/"));
+                            responses.add(node.request(HOST, "/"));
                         }
                     }))
                     .toList();
@@ -66,7 +66,7 @@ class RedeployLabelledIT {
             Files.createFile(done);
 
             assertThat(command.join().err()).contains(HOST + " answers, and is back");
-            await().atMost(Sidecar.TIMEOUT).until(() -> one.visit(HOST, "/"), "shop on node1"::equals);
+            await().atMost(Sidecar.TIMEOUT).until(() -> one.request(HOST, "/"), "shop on node1"::equals);
             over.set(true);
             clients.forEach(RedeployLabelledIT::join);
             assertThat(responses).containsExactlyInAnyOrder("shop on node1", "shop on node2");

@@ -41,7 +41,7 @@ class RedisRunbooksIT {
                 .build();
         try (HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            return DescribedAnswers.checked(client.send(request, HttpResponse.BodyHandlers.ofString()))
+            return DescribedResponses.checked(client.send(request, HttpResponse.BodyHandlers.ofString()))
                     .statusCode();
         }
     }

@@ -52,9 +52,9 @@ class RefusedShiftIT {
     void aSlowServerGetsItsLoadBackWhenTheOtherAnswersItWith429(@TempDir Path directory) throws IOException {
         try (WrittenPool managed = pool();
                 WrittenPool control = pool()) {
-            Sidecar sidecar = managed.steer(directory, "elsewhere", "timeout: 5s");
-            try (Regulars clients = new Regulars(CLIENTS, () -> managed.visit("/"));
-                    Regulars controlClients = new Regulars(CLIENTS, () -> control.visit("/"))) {
+            Sidecar sidecar = managed.manage(directory, "elsewhere", "timeout: 5s");
+            try (Regulars clients = new Regulars(CLIENTS, () -> managed.request("/"));
+                    Regulars controlClients = new Regulars(CLIENTS, () -> control.request("/"))) {
                 await().atMost(Duration.ofMinutes(1))
                         .pollInterval(Duration.ofMillis(500))
                         .untilAsserted(() -> assertThat(

@@ -85,7 +85,7 @@ class ReleasedPeersIT {
     }
 
     private void change(int by, String method, int node) {
-        Sidecar.Answer response = nodes.network()
+        Sidecar.Response response = nodes.network()
                 .send(
                         name(by),
                         method,

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.blackbox.Visitor.Target;
+import org.bolabaden.outrider.blackbox.HoldingClient.Target;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class RemovalIT {
     // Each entry is both an http and a tcp service.
     private final Map<String, List<HoldingServer>> listed = new LinkedHashMap<>();
     private final List<HoldingServer> servers = new ArrayList<>();
-    private final Map<String, Visitor> lasting = new LinkedHashMap<>();
+    private final Map<String, HoldingClient> lasting = new LinkedHashMap<>();
     private TraefikProcess traefik;
     private Edge edge;
     private Sidecar sidecar;
@@ -128,7 +128,7 @@ class RemovalIT {
     private void holdSessions(String service, HoldingServer server) {
         for (Target target : targets(service)) {
             await().atMost(Sidecar.TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
-                Visitor client = new Visitor(target);
+                HoldingClient client = new HoldingClient(target);
                 if (client.hold().equals(server.name())) {
                     return lasting.put(server.name() + " by " + target.proxy(), client) == null;
                 }
@@ -152,7 +152,7 @@ class RemovalIT {
     private static Set<String> answerers(Target target) throws IOException {
         Set<String> names = new HashSet<>();
         for (int request = 0; request < 30; request++) {
-            try (Visitor client = new Visitor(target)) {
+            try (HoldingClient client = new HoldingClient(target)) {
                 names.add(client.ask());
             }
         }
@@ -160,7 +160,7 @@ class RemovalIT {
     }
 
     private static boolean isGone(Target target) {
-        try (Visitor client = new Visitor(target)) {
+        try (HoldingClient client = new HoldingClient(target)) {
             client.ask();
             return false;
         } catch (IOException refused) {

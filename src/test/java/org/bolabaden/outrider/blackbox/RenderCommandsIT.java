@@ -44,7 +44,7 @@ class RenderCommandsIT {
                 .POST(HttpRequest.BodyPublishers.noBody());
         headers.forEach(request::header);
         try (HttpClient client = HttpClient.newHttpClient()) {
-            return DescribedAnswers.checked(client.send(request.build(), HttpResponse.BodyHandlers.ofString()))
+            return DescribedResponses.checked(client.send(request.build(), HttpResponse.BodyHandlers.ofString()))
                     .statusCode();
         } catch (InterruptedException stopped) {
             throw new AssertionError(stopped);

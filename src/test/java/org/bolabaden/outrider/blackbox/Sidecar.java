@@ -47,7 +47,7 @@ public final class Sidecar implements AutoCloseable {
     private String host;
 
     /** A response of the HTTP interface. */
-    public record Answer(int status, String type, String body) {
+    public record Response(int status, String type, String body) {
         public JsonNode json() {
             try {
                 return JSON.readTree(body);
@@ -214,17 +214,17 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    public Answer get(String path) {
+    public Response get(String path) {
         return get(path, "application/json");
     }
 
     /** Fails if the OpenAPI document does not describe the response, unless another release runs. */
-    public Answer get(String path, String accept) {
-        Answer response = fetch(path, accept);
-        return release.isEmpty() ? DescribedAnswers.checked("GET", path, response) : response;
+    public Response get(String path, String accept) {
+        Response response = fetch(path, accept);
+        return release.isEmpty() ? DescribedResponses.checked("GET", path, response) : response;
     }
 
-    private Answer fetch(String path, String accept) {
+    private Response fetch(String path, String accept) {
         if (network != null) {
             return network.get(host, "http://127.0.0.1:" + port + path, accept);
         }
@@ -237,7 +237,7 @@ public final class Sidecar implements AutoCloseable {
             int status = connection.getResponseCode();
             var stream = status < 400 ? connection.getInputStream() : connection.getErrorStream();
             String body = stream == null ? "" : new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-            return new Answer(status, connection.getContentType(), body);
+            return new Response(status, connection.getContentType(), body);
         } catch (IOException failed) {
             throw new AssertionError("GET " + path + ": " + failed, failed);
         }
@@ -258,7 +258,7 @@ public final class Sidecar implements AutoCloseable {
                     request.apply(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            return release.isEmpty() ? DescribedAnswers.checked(response) : response;
+            return release.isEmpty() ? DescribedResponses.checked(response) : response;
         }
     }
 

@@ -44,7 +44,7 @@ final class SiteNode implements AutoCloseable {
                     tls:
                       stores: {default: {defaultCertificate: {certFile: %s, keyFile: %s}}}
                       options: {clients: {clientAuth: {caFiles: [%s], clientAuthType: RequireAndVerifyClientCert}}}
-                    """.formatted(certificate.certificate(), certificate.key(), pki.authority()))
+                    """.formatted(certificate.certificate(), certificate.key(), pki.ca()))
                     .start();
             sidecar.watcher(common + """
                     traefik: {http_entrypoint: web, https_entrypoint: websecure, api: "%s"}

@@ -90,7 +90,7 @@ class SitesIT {
                 "grpc",
                 grpc.getPort()));
         services = Files.readString(Path.of("src/test/resources/sites/every-word.yaml"))
-                .replace("@ca@", node.pki.authority().toString());
+                .replace("@ca@", node.pki.ca().toString());
         PORTS.forEach((name, port) -> services = services.replace("@" + name + "@", port.toString()));
         node.sidecar.write("users", "\uFEFF# As Windows saves it\r\nann:" + SECRET + "\r\nbob:in the clear\r\n");
         node.sidecar.write("504.html", "<p>100% sorry");

@@ -114,7 +114,7 @@ class TerminalEscapesIT {
             answer(exchange, 200, "text/plain", HOSTILE);
             return;
         }
-        Sidecar.Answer real = sidecar.get(path);
+        Sidecar.Response real = sidecar.get(path);
         boolean json = real.type() != null && real.type().contains("json");
         answer(
                 exchange,

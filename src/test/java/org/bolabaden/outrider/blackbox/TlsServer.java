@@ -18,7 +18,7 @@ final class TlsServer implements AutoCloseable {
     private final int port = Sidecar.freePort();
     private Process process;
 
-    /** Makes the CA that signs its certificates: {@link #authority()}. */
+    /** Makes the CA that signs its certificates: {@link #ca()}. */
     TlsServer(Path parent) {
         try {
             directory = Files.createTempDirectory(parent, "tls-");
@@ -35,7 +35,7 @@ final class TlsServer implements AutoCloseable {
         return port;
     }
 
-    Path authority() {
+    Path ca() {
         return directory.resolve("ca.pem");
     }
 

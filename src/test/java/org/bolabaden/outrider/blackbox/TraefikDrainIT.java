@@ -39,8 +39,8 @@ class TraefikDrainIT {
                     .start();
             String backend = "site.test/127.0.0.1:" + local.port();
             sidecar.awaitStatus("127.0.0.2:" + spare.port(), "up");
-            await().atMost(Sidecar.TIMEOUT).until(() -> visit(traefik, "/"), "local"::equals);
-            CompletableFuture<String> held = local.inBackground(() -> visit(traefik, "/held"));
+            await().atMost(Sidecar.TIMEOUT).until(() -> request(traefik, "/"), "local"::equals);
+            CompletableFuture<String> held = local.inBackground(() -> request(traefik, "/held"));
             await().atMost(Sidecar.TIMEOUT).until(local::isHolding);
 
             sidecar.drain(backend);
@@ -49,7 +49,7 @@ class TraefikDrainIT {
                 assertThat(drain.path("serving")).isEmpty();
                 assertThat(drain.path("sessions").asInt()).isOne();
             });
-            assertThat(visit(traefik, "/")).isEqualTo("spare");
+            assertThat(request(traefik, "/")).isEqualTo("spare");
             Artefact.Ended impatient = Artefact.runIn(directory, "drain", backend, "--wait", "--timeout", "1s");
             assertThat(impatient.exit()).as(impatient.out()).isOne();
 
@@ -62,7 +62,7 @@ class TraefikDrainIT {
         }
     }
 
-    private String visit(TraefikProcess traefik, String path) {
+    private String request(TraefikProcess traefik, String path) {
         return Pki.Programs.run(
                         directory,
                         "curl",

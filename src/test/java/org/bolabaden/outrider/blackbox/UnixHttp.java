@@ -24,7 +24,7 @@ final class UnixHttp {
                 response.write(piece.array(), 0, piece.position());
                 piece.clear();
             }
-            return DescribedAnswers.checked("GET " + path, response.toByteArray());
+            return DescribedResponses.checked("GET " + path, response.toByteArray());
         }
     }
 }

@@ -47,7 +47,7 @@ class WeightsIT {
     }
 
     private Regulars clients(int count, String path) {
-        crowds.add(new Regulars(count, () -> pool.visit(path)));
+        crowds.add(new Regulars(count, () -> pool.request(path)));
         return crowds.getLast();
     }
 
@@ -67,7 +67,7 @@ class WeightsIT {
     @EnumSource(names = {"V2_6", "V3_4"})
     void aSlowServerIsSparedWithItsRealWeightAndTimesToldUntilItRecovers(HaproxyVersion version) throws IOException {
         QueuedApplication slow = start(version, 20, 100).getFirst();
-        Sidecar sidecar = pool.steer(directory, "elsewhere", "timeout: 5s");
+        Sidecar sidecar = pool.manage(directory, "elsewhere", "timeout: 5s");
         Regulars clients = clients(5, "/");
         slow.takes(Duration.ofMillis(800));
 
@@ -92,7 +92,7 @@ class WeightsIT {
     @Test
     void anOverloadedPoolStaysWholeAndIsCalledOverloaded() throws IOException {
         start(HaproxyVersion.V2_6, 2, 200);
-        Sidecar sidecar = pool.steer(directory, "elsewhere", "");
+        Sidecar sidecar = pool.manage(directory, "elsewhere", "");
         Regulars clients = clients(45, "/");
 
         eventually(() -> assertThat(command("status")).contains("shop is overloaded"));
@@ -106,7 +106,7 @@ class WeightsIT {
     @Test
     void aServerThatSuddenlyAnswersAtOnceGainsNoClients() throws IOException {
         QueuedApplication broken = start(HaproxyVersion.V2_6, 20, 300).getFirst();
-        pool.steer(directory, "elsewhere", "timeout: 5s");
+        pool.manage(directory, "elsewhere", "timeout: 5s");
         Regulars clients = clients(9, "/");
         clients.latest(90);
 
@@ -119,7 +119,7 @@ class WeightsIT {
     @Test
     void longPollsMoveNoWeight() throws IOException {
         start(HaproxyVersion.V2_6, 20, 200);
-        Sidecar sidecar = pool.steer(directory, "elsewhere", "timeout: 5s");
+        Sidecar sidecar = pool.manage(directory, "elsewhere", "timeout: 5s");
         Regulars clients = clients(6, "/");
 
         clients(7, "/poll").latest(7);
@@ -133,7 +133,7 @@ class WeightsIT {
     @Test
     void aLocalServerIsPreferredUntilItCannotKeepUp() throws IOException {
         start(HaproxyVersion.V2_6, 2, 100);
-        pool.steer(directory, "127.0.0.11", "");
+        pool.manage(directory, "127.0.0.11", "");
         eventually(() -> assertThat(pool.weights()).containsExactly(100, 1, 1));
         clients(1, "/").latest(40);
 
@@ -146,13 +146,13 @@ class WeightsIT {
     @Test
     void thePreferenceEndsWithOutriderAndOneKeySwitchesItOff() throws IOException {
         start(HaproxyVersion.V2_6, 2, 0);
-        Sidecar sidecar = pool.steer(directory, "127.0.0.11", "");
+        Sidecar sidecar = pool.manage(directory, "127.0.0.11", "");
         eventually(() -> assertThat(pool.weights()).containsExactly(100, 1, 1));
 
         sidecar.stop();
         assertThat(pool.weights()).containsOnly(1);
 
-        pool.steer(directory, "127.0.0.11", "local_first: off");
+        pool.manage(directory, "127.0.0.11", "local_first: off");
         eventually(() -> assertThat(command("explain", "shop")).contains("local_first is off"));
         assertThat(pool.weights()).containsOnly(1);
     }

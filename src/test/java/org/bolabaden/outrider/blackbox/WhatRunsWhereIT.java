@@ -151,7 +151,7 @@ class WhatRunsWhereIT {
     void theLatencyIsEachApplicationsOwnAtBothNodes() {
         for (FleetNode node : fleet.nodes()) {
             Reports.eventually(() -> {
-                visit(node, "wiki", "forum", "shop", "www");
+                request(node, "wiki", "forum", "shop", "www");
                 assertThat(millis(node, "wiki")).isGreaterThan(0.9 * SLOW_MILLIS);
                 assertThat(millis(node, "forum")).isPositive().isLessThan(millis(node, "wiki") - SLOW_MILLIS / 2.0);
             });
@@ -177,7 +177,7 @@ class WhatRunsWhereIT {
         FORUM.becomes(MoodyApplication.Mood.FAILS);
 
         Reports.eventually(() -> {
-            fleet.nodes().forEach(node -> visit(node, "shop", "forum", "www"));
+            fleet.nodes().forEach(node -> request(node, "shop", "forum", "www"));
             for (FleetNode node : fleet.nodes()) {
                 for (String site : List.of("shop", "forum")) {
                     JsonNode copy = copyOnBirch(node, site);
@@ -221,7 +221,7 @@ class WhatRunsWhereIT {
         FORUM.becomes(MoodyApplication.Mood.WELL);
 
         Reports.eventually(() -> {
-            visit(alder, "forum");
+            request(alder, "forum");
             assertThat(copyOnBirch(alder, "forum").has("failing")).isFalse();
             assertThat(copyOnBirch(alder, "wiki").path("containers").toString())
                     .contains("wiki-web-1")
@@ -233,7 +233,7 @@ class WhatRunsWhereIT {
         return "#matrix [aria-label^='%s.example.org on %s']".formatted(site, node.name());
     }
 
-    private static void visit(FleetNode node, String... sites) {
+    private static void request(FleetNode node, String... sites) {
         for (String site : sites) {
             fleet.client(Source.STRANGER).ask(node, Sites.url(site));
         }

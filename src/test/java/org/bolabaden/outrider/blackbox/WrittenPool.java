@@ -43,7 +43,7 @@ final class WrittenPool implements AutoCloseable {
     }
 
     /** Starts an Outrider beside it. On the node {@code 127.0.0.11}, the first server is local. */
-    Sidecar steer(Path directory, String node, String healthChecks) {
+    Sidecar manage(Path directory, String node, String healthChecks) {
         Sidecar started = new Sidecar(directory)
                 .watcher("node: %s%nhaproxy: {socket: %s}%nhealth_checks: {%s}%n"
                         .formatted(node, haproxy.socket(), healthChecks))
@@ -70,7 +70,7 @@ final class WrittenPool implements AutoCloseable {
     }
 
     /** Returns the name of the server that answered, or the failure. */
-    String visit(String path) {
+    String request(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + haproxy.port("edge") + path))
                 .timeout(Duration.ofMinutes(1))
                 .build();

@@ -111,7 +111,7 @@ final class CaseFacts {
                 .map(route -> container.running()
                         && LabelConfigParser.read(container.labels()).http().routers().values().stream()
                                 .flatMap(router -> router.rule().stream())
-                                .anyMatch(rule -> rule.answer(route.askedName(), route.path()) == Rule.Answer.YES))
+                                .anyMatch(rule -> rule.match(route.askedName(), route.path()) == Rule.Match.YES))
                 .orElseGet(() -> container.publishes(backend.address().port()));
     }
 }

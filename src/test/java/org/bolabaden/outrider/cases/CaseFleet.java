@@ -49,7 +49,7 @@ final class CaseFleet {
         }
         CaseNode shown = nodes.get(SHOWN);
         Map<String, String> texts = proxyFiles(shown);
-        texts.put("verdict.txt", new CaseVerdict(shown, nodes.values(), facts, now).text(loadedByTraefik(texts)));
+        texts.put("verdict.txt", new CaseOverview(shown, nodes.values(), facts, now).text(loadedByTraefik(texts)));
         return texts;
     }
 

@@ -129,7 +129,7 @@ final class CaseNode {
                 routing.discovered()
                         .map(last -> last.passthrough().toStore())
                         .orElse(PassthroughObservedState.NONE.stored()),
-                passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
+                passedRouters().stream().mapToLong(PassthroughRouters::version).findFirst(),
                 OrphanedRouterStatus.NONE,
                 peers.portTests(),
                 Set.of(),

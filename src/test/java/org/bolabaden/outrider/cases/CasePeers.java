@@ -37,7 +37,7 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                 .filter(name -> !dead.containsKey(name))
                 .collect(Collectors.toSet());
         return new LatestPeerReports(
-                        part(LocalRoutingReport::offers),
+                        part(LocalRoutingReport::routes),
                         part(LocalRoutingReport::containers),
                         part(LocalRoutingReport::ages),
                         part(LocalRoutingReport::gone),
@@ -51,12 +51,12 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
         return parts;
     }
 
-    FleetRoutingInput.LinkFacts links() {
+    FleetRoutingInput.Connectivity links() {
         Map<NodeEntryPoint, HopProbeResult> tests = new HashMap<>();
         all.forEach(peer -> tests.put(
                 new NodeEntryPoint(peer.name, EntryPointScheme.HTTPS),
                 new HopProbeResult(edge(peer), true, true, true)));
-        return new FleetRoutingInput.LinkFacts(
+        return new FleetRoutingInput.Connectivity(
                 new HopProbeSnapshot("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
                 NodeLinkReport.WHOLE,
                 dead);

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.Callable;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
-import org.bolabaden.outrider.endtoend.rig.ReturningVisitor;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ReturningClient;
 
 /**
  * A client or a writing client at one node.
@@ -27,10 +27,10 @@ record Client(FleetNode node, String service, String asksFor, Callable<String> a
     static final String PAGE = "served by";
 
     static Client client(Fleet fleet, FleetNode node, String host) {
-        ReturningVisitor client = new ReturningVisitor(
-                fleet, node, Visit.of("https://" + host + "/").loggedIn());
+        ReturningClient client = new ReturningClient(
+                fleet, node, ClientRequest.of("https://" + host + "/").loggedIn());
         return new Client(node, host, host, () -> {
-            Answer response = client.ask();
+            ClientResponse response = client.ask();
             return response.status() == 200 && response.body().startsWith(PAGE) ? SERVED : start(response.toString());
         });
     }

@@ -29,7 +29,7 @@ record Judgement(
     private static final Duration BEYOND = Sampler.TIMEOUT.plusSeconds(2);
 
     /** How long after a change the overview may be wrong, and the phone silent. */
-    record Bounds(Duration verdict, Duration message) {
+    record Bounds(Duration overview, Duration message) {
         static final Bounds PROMISED = new Bounds(Duration.ofSeconds(15), Duration.ofSeconds(45));
     }
 
@@ -56,8 +56,8 @@ record Judgement(
     }
 
     boolean isDecided() {
-        return clients.stream().allMatch(client -> isPast(verdictBound(client).plus(BEYOND)))
-                && isPast(bounds.verdict().plus(BEYOND))
+        return clients.stream().allMatch(client -> isPast(overviewBound(client).plus(BEYOND)))
+                && isPast(bounds.overview().plus(BEYOND))
                 && (alert.isPresent() || visiblyFailing().isEmpty() || isPast(bounds.message()));
     }
 
@@ -77,11 +77,11 @@ record Judgement(
             last(
                             Rule.CALLED_WELL,
                             client,
-                            client.amidFailures(began + verdictBound(client).toNanos()),
+                            client.amidFailures(began + overviewBound(client).toNanos()),
                             Said::callsWell)
                     .filter(_ -> !Limit.UNLISTED_SERVER.holds(damage, client))
                     .ifPresent(found::add);
-            last(Rule.CALLED_DOWN, client, client.amidSuccesses(bounds.verdict()), Said::callsDown)
+            last(Rule.CALLED_DOWN, client, client.amidSuccesses(bounds.overview()), Said::callsDown)
                     .ifPresent(found::add);
         }
         boolean told = alert.filter(
@@ -90,36 +90,37 @@ record Judgement(
         if (isPast(bounds.message()) && !told) {
             visiblyFailing()
                     .ifPresent(client ->
-                            found.add(new Violation(Rule.PHONE_SILENT, client + "; it says " + client.lastVerdict())));
+                            found.add(new Violation(Rule.PHONE_SILENT, client + "; it says " + client.lastOverview())));
         }
         return found;
     }
 
-    private Duration verdictBound(Timeline client) {
+    private Duration overviewBound(Timeline client) {
         return Limit.FROZEN_CONTAINER.holds(damage, client)
-                ? Collections.max(List.of(bounds.verdict(), Limit.FROZEN_CONTAINER_SHOWN))
-                : bounds.verdict();
+                ? Collections.max(List.of(bounds.overview(), Limit.FROZEN_CONTAINER_SHOWN))
+                : bounds.overview();
     }
 
     private Optional<Violation> last(
-            Rule rule, Timeline client, Stream<Sample<Said>> verdicts, BiPredicate<Said, String> isWrong) {
-        return verdicts.filter(verdict -> isWrong.test(verdict.value(), client.service()))
+            Rule rule, Timeline client, Stream<Sample<Said>> overviews, BiPredicate<Said, String> isWrong) {
+        return overviews
+                .filter(overview -> isWrong.test(overview.value(), client.service()))
                 .reduce((_, later) -> later)
-                .map(verdict -> new Violation(
-                        rule, "%s; after %d s it said %s".formatted(client, secondsUntil(verdict), verdict.value())));
+                .map(overview -> new Violation(
+                        rule, "%s; after %d s it said %s".formatted(client, secondsUntil(overview), overview.value())));
     }
 
     /** An Outrider that is stopped or frozen sees nothing. */
     private Optional<Timeline> visiblyFailing() {
         return clients.stream()
                 .filter(client -> client.failsAt(now))
-                .filter(client -> client.verdicts().stream()
-                        .anyMatch(verdict -> !verdict.value().isNothing()))
+                .filter(client -> client.overviews().stream()
+                        .anyMatch(overview -> !overview.value().isNothing()))
                 .filter(client ->
-                        !(mayBeUnverified(client) && client.lastVerdict().callsUnverified(client.service())))
+                        !(mayBeUnverified(client) && client.lastOverview().callsUnverified(client.service())))
                 .filter(client -> !Limit.UNLISTED_SERVER.holds(damage, client))
                 .filter(client -> !(Limit.SERVICE_WITHOUT_BACKEND.holds(damage, client)
-                        && client.lastVerdict().callsUnmanaged(client.service())))
+                        && client.lastOverview().callsUnmanaged(client.service())))
                 .findFirst();
     }
 

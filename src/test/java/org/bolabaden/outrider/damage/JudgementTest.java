@@ -93,20 +93,20 @@ class JudgementTest {
         return "LINE_DROPPED sidecar:etc/haproxy.cfg " + new Typo(Damage.Kind.LINE_DROPPED, 40, line, "");
     }
 
-    private static List<Judgement.Rule> broken(IntPredicate fails, IntFunction<String> verdict, int alert) {
-        return broken("PROGRAM_STOPPED alder:web", "web", fails, verdict, alert);
+    private static List<Judgement.Rule> broken(IntPredicate fails, IntFunction<String> overview, int alert) {
+        return broken("PROGRAM_STOPPED alder:web", "web", fails, overview, alert);
     }
 
     /** Judges a client at the node alder. */
     private static List<Judgement.Rule> broken(
-            String damage, String service, IntPredicate fails, IntFunction<String> verdict, int alert) {
+            String damage, String service, IntPredicate fails, IntFunction<String> overview, int alert) {
         Timeline client = new Timeline(
                 "alder",
                 service,
                 eachSecond(second -> fails.test(second) ? "502" : Client.SERVED),
                 eachSecond(second -> new Said(
                         YamlFile.parse("{causes: [{kind: unverified, title: cache is not managed in HAProxy}]}"),
-                        Map.of(service, verdict.apply(second)))));
+                        Map.of(service, overview.apply(second)))));
         return new Judgement(
                         Judgement.Bounds.PROMISED,
                         damage,

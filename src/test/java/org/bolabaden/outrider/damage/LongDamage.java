@@ -29,7 +29,7 @@ class LongDamage {
             System.getProperty("outrider.damage.rounds", "seed:1-50,sidecar:1-50,installer:1-50");
 
     @Test
-    void verdictsAndMessagesTellWhatClientsGet(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+    void overviewsAndMessagesTellWhatClientsGet(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws InterruptedException, ExecutionException {
         List<Round> rounds = new CopyOnWriteArrayList<>();
         List<Future<Shard>> shards = new ArrayList<>();

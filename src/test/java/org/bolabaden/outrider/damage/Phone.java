@@ -25,7 +25,7 @@ final class Phone {
 
     void listenAt(FleetNode node) {
         node.serve(PORT, (request, _) -> {
-            JsonNode message = new Sidecar.Answer(200, "", request.body()).json();
+            JsonNode message = new Sidecar.Response(200, "", request.body()).json();
             if (message.path("title").asText().endsWith(": unclean stop")) {
                 // This tells of an earlier round, in which Outrider was killed.
                 alarmed.remove(node);

@@ -28,14 +28,14 @@ final class Rig implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
-    private static final Duration BETWEEN_VERDICTS = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_OVERVIEWS = Duration.ofSeconds(1);
 
     final Fleet fleet;
     final Damages damages = new Damages();
     final Phone phone = new Phone();
 
     private final Map<Client, Sampler<String>> clients = new LinkedHashMap<>();
-    private final Map<FleetNode, Sampler<Said>> verdicts = new HashMap<>();
+    private final Map<FleetNode, Sampler<Said>> overviews = new HashMap<>();
     private final List<NamespaceSockets> sockets = new ArrayList<>();
 
     private final boolean finders;
@@ -68,7 +68,7 @@ final class Rig implements AutoCloseable {
         return Stream.concat(
                         Stream.of(
                                 "env",
-                                "SSL_CERT_FILE=" + fleet.pki().authority(),
+                                "SSL_CERT_FILE=" + fleet.pki().ca(),
                                 "setpriv",
                                 "--inh-caps=-all",
                                 "--bounding-set=-all"),
@@ -124,8 +124,8 @@ final class Rig implements AutoCloseable {
 
     void add(Client client) {
         clients.put(client, new Sampler<>(BETWEEN_ATTEMPTS, client.attempt(), "no answer in time"));
-        verdicts.computeIfAbsent(
-                client.node(), node -> new Sampler<>(BETWEEN_VERDICTS, () -> Said.by(node), Said.NOTHING));
+        overviews.computeIfAbsent(
+                client.node(), node -> new Sampler<>(BETWEEN_OVERVIEWS, () -> Said.by(node), Said.NOTHING));
     }
 
     Map<Client, Timeline> since(long nanos) {
@@ -136,7 +136,7 @@ final class Rig implements AutoCloseable {
                         client.node().name(),
                         client.service(),
                         attempts.since(nanos),
-                        verdicts.get(client.node()).since(nanos))));
+                        overviews.get(client.node()).since(nanos))));
         return seen;
     }
 
@@ -159,17 +159,17 @@ final class Rig implements AutoCloseable {
         return since(since).values().stream()
                 .filter(client -> client.attempts().size() < 4
                         || client.failsAt(System.nanoTime())
-                        || !client.lastVerdict().isCalm()
-                        || !client.lastVerdict().lists(client.service()))
+                        || !client.lastOverview().isCalm()
+                        || !client.lastOverview().lists(client.service()))
                 .findFirst()
-                .map(client -> client + "; it says " + client.lastVerdict())
+                .map(client -> client + "; it says " + client.lastOverview())
                 .or(() -> phone.isQuiet() ? Optional.empty() : Optional.of("no message has ended the phone's alarm"));
     }
 
     @Override
     public void close() {
         clients.values().forEach(Sampler::close);
-        verdicts.values().forEach(Sampler::close);
+        overviews.values().forEach(Sampler::close);
         sockets.forEach(NamespaceSockets::close);
         fleet.close();
     }

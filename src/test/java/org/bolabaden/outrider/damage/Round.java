@@ -14,7 +14,7 @@ record Round(
         damage.begin().run();
         long began = System.nanoTime();
         Judgement judgement = await().atMost(bounds.message().plus(Rig.TIMEOUT))
-                .pollDelay(bounds.verdict())
+                .pollDelay(bounds.overview())
                 .pollInterval(Duration.ofMillis(500))
                 .pollInSameThread()
                 .until(() -> judge(way, rig, damage, bounds, began), Judgement::isDecided);
@@ -35,7 +35,7 @@ record Round(
         List<Timeline> unasked = new ArrayList<>();
         rig.since(began).forEach((client, seen) -> {
             boolean gone = damage.unasks().test(client.asksFor())
-                    && !seen.lastVerdict().lists(client.service());
+                    && !seen.lastOverview().lists(client.service());
             (gone ? unasked : clients).add(seen);
         });
         return new Judgement(

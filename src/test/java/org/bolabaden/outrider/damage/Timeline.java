@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What one client got since a change, and what its node said meanwhile. Times are those of the nano clock. */
-record Timeline(String node, String service, List<Sample<String>> attempts, List<Sample<Said>> verdicts) {
+record Timeline(String node, String service, List<Sample<String>> attempts, List<Sample<Said>> overviews) {
     // One attempt may take the client's whole timeout.
     private static final long NEAR = Sampler.TIMEOUT.plusSeconds(1).toNanos();
 
@@ -21,26 +21,26 @@ record Timeline(String node, String service, List<Sample<String>> attempts, List
 
     /** Returns the overviews since that time before and after which the client failed. */
     Stream<Sample<Said>> amidFailures(long since) {
-        return verdicts.stream()
-                .filter(verdict -> verdict.asked() >= since && failsAt(verdict.asked()))
-                .filter(verdict -> failsAt(verdict.answered() + NEAR));
+        return overviews.stream()
+                .filter(overview -> overview.asked() >= since && failsAt(overview.asked()))
+                .filter(overview -> failsAt(overview.answered() + NEAR));
     }
 
     /** Returns the overviews around which the client was served: for that long before, and in its next attempts. */
     Stream<Sample<Said>> amidSuccesses(Duration before) {
         List<Sample<String>> failures = failures();
-        return verdicts.stream()
-                .filter(verdict -> attempts.stream()
-                                .filter(next -> next.asked() > verdict.answered())
+        return overviews.stream()
+                .filter(overview -> attempts.stream()
+                                .filter(next -> next.asked() > overview.answered())
                                 .count()
                         > 1)
-                .filter(verdict -> failures.stream()
-                        .noneMatch(failure -> failure.answered() > verdict.asked() - before.toNanos()
-                                && failure.asked() < verdict.answered() + NEAR));
+                .filter(overview -> failures.stream()
+                        .noneMatch(failure -> failure.answered() > overview.asked() - before.toNanos()
+                                && failure.asked() < overview.answered() + NEAR));
     }
 
-    Said lastVerdict() {
-        return verdicts.isEmpty() ? Said.NOTHING : verdicts.getLast().value();
+    Said lastOverview() {
+        return overviews.isEmpty() ? Said.NOTHING : overviews.getLast().value();
     }
 
     @Override

@@ -72,13 +72,13 @@ public final class Bootstrapped {
     }
 
     /** Makes it with {@code --ca-file}. The script only copies that file, so nodes that differ in it share a run. */
-    public static void trusting(Path authority, Path root, Map<String, String> environment, List<String> options) {
-        List<String> all = Stream.concat(Stream.of("--ca-file=" + authority), options.stream())
-                .toList();
+    public static void trusting(Path ca, Path root, Map<String, String> environment, List<String> options) {
+        List<String> all =
+                Stream.concat(Stream.of("--ca-file=" + ca), options.stream()).toList();
         FirstRuns.make(
                 root, new TreeMap<>(environment) + " --ca-file " + options, into -> succeed(into, environment, all));
         try {
-            Files.write(new Bootstrapped(root).etc().resolve("ca.pem"), Files.readAllBytes(authority));
+            Files.write(new Bootstrapped(root).etc().resolve("ca.pem"), Files.readAllBytes(ca));
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }

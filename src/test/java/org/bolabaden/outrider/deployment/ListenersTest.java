@@ -32,11 +32,11 @@ class ListenersTest {
             try (old) {
                 List<ServerSocketChannel> both = List.of(old, next);
                 prefer(0, old);
-                assertThat(whoIsVisited(both)).containsExactly(0);
+                assertThat(whoGetsRequests(both)).containsExactly(0);
                 prefer(1, old);
-                assertThat(whoIsVisited(both)).containsExactly(1);
+                assertThat(whoGetsRequests(both)).containsExactly(1);
             }
-            assertThat(whoIsVisited(List.of(next))).containsExactly(0);
+            assertThat(whoGetsRequests(List.of(next))).containsExactly(0);
         }
     }
 
@@ -84,17 +84,17 @@ class ListenersTest {
         assertThat(ended).isEqualTo(new Bootstrapped.Ended(0, ""));
     }
 
-    private static Set<Integer> whoIsVisited(List<ServerSocketChannel> listeners) throws IOException {
-        Set<Integer> visited = new TreeSet<>();
+    private static Set<Integer> whoGetsRequests(List<ServerSocketChannel> listeners) throws IOException {
+        Set<Integer> requested = new TreeSet<>();
         for (int i = 0; i < CLIENTS; i++) {
             try (Socket client = new Socket(
                     InetAddress.getLoopbackAddress(),
                     listeners.getFirst().socket().getLocalPort())) {
                 assertThat(client.isConnected()).isTrue();
-                visited.add(whoAccepts(listeners));
+                requested.add(whoAccepts(listeners));
             }
         }
-        return visited;
+        return requested;
     }
 
     private static int whoAccepts(List<ServerSocketChannel> listeners) throws IOException {

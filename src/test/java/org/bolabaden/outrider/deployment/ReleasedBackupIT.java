@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.DescribedResponses;
 import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
 import org.bolabaden.outrider.released.Released;
@@ -87,7 +87,7 @@ class ReleasedBackupIT {
     private static JsonNode get(Host host, String route) throws IOException {
         String path = "/api/v1/" + route;
         String body = host.sh("curl -sSf 'http://10.99.0.11:9180" + path + "'");
-        return DescribedAnswers.checked("GET", path, new Sidecar.Answer(200, "application/json", body))
+        return DescribedResponses.checked("GET", path, new Sidecar.Response(200, "application/json", body))
                 .json();
     }
 }

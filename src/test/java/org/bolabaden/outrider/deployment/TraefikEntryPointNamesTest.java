@@ -41,7 +41,7 @@ class TraefikEntryPointNamesTest {
     }
 
     @Test
-    void addedEntryPointsShareTheirPortsAndAreGuarded() {
+    void addedEntryPointsShareTheirPortsAndAreProtected() {
         node.edit(traefik, "\nentryPoints:\n", """
 
                 entryPoints:

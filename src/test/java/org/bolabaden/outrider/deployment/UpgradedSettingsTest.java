@@ -99,7 +99,7 @@ class UpgradedSettingsTest {
     }
 
     @Test
-    void traefikTakesTheMendedSettingsWithAllOfTheOwnersChanges() throws IOException {
+    void traefikTakesTheFixedSettingsWithAllOfTheOwnersChanges() throws IOException {
         node.edit(
                 file,
                 "  websecure:\n",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("long")
 class WhoOrdersTest {
-    private static final String AUTHORITY = "https://127.0.0.1:9/directory";
+    private static final String CA = "https://127.0.0.1:9/directory";
 
     @TempDir
     Path directory;
@@ -26,10 +26,10 @@ class WhoOrdersTest {
 
     @Test
     void aNewNodeNeedsNoTokenOfCloudflareAndHasNoResolver() {
-        Bootstrapped node = Bootstrapped.first(directory, Map.of("ACME_CA", AUTHORITY));
+        Bootstrapped node = Bootstrapped.first(directory, Map.of("ACME_CA", CA));
 
         assertThat(((Map<?, ?>) Deployment.yaml(node.etc().resolve("watcher.yaml"))).get("certificates"))
-                .isEqualTo(Map.of("email", "admin@example.org", "directory", AUTHORITY));
+                .isEqualTo(Map.of("email", "admin@example.org", "directory", CA));
         assertThat(traefikFiles(node))
                 .doesNotContain("Resolver", "noop")
                 .contains("api@internal", "defaultCertificate", "serversTransport");
@@ -40,7 +40,7 @@ class WhoOrdersTest {
 
     @Test
     void aNodeKeepsItsResolverUntilItsOwnerSwitchesAndOutriderHasACertificate() throws IOException {
-        Bootstrapped node = Bootstrapped.in(directory, Map.of("ACME_CA", AUTHORITY));
+        Bootstrapped node = Bootstrapped.in(directory, Map.of("ACME_CA", CA));
         Path settings = node.etc().resolve("node.env");
         Path watcher = node.etc().resolve("watcher.yaml");
         // As an earlier release has left it.
@@ -51,8 +51,7 @@ class WhoOrdersTest {
 
         Files.writeString(
                 watcher,
-                Files.readString(watcher) + "certificates: {email: admin@example.org, directory: '" + AUTHORITY
-                        + "'}\n");
+                Files.readString(watcher) + "certificates: {email: admin@example.org, directory: '" + CA + "'}\n");
         assertThat(Bootstrapped.run(directory, Map.of()).said()).contains("there is nothing to do");
         assertThat(Bootstrapped.run(directory, switching).said()).contains("has given Traefik no certificate yet");
         assertThat(traefikFiles(node)).contains("certificatesResolvers", "certResolver");

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
  * machine makes no hang of a pause; who waits without working is given up after a long while all the same.
  */
 final class Bench implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(500);
     private static final int TIMEOUT = 12;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -56,13 +56,13 @@ final class Bench implements AutoCloseable {
     Ended attempt(Attempt attempt) {
         Future<Ended> future = executor.submit(() -> measured(attempt));
         long before = -1;
-        for (int look = 0; ; look++) {
+        for (int poll = 0; ; poll++) {
             try {
-                return future.get(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+                return future.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException goesOn) {
                 long used = threads.getThreadCpuTime(thread);
                 before = before < 0 ? used : before;
-                if (used - before > limit.toNanos() || look > limit.dividedBy(LOOK) * TIMEOUT) {
+                if (used - before > limit.toNanos() || poll > limit.dividedBy(POLL) * TIMEOUT) {
                     return giveUp(used - before);
                 }
             } catch (InterruptedException | ExecutionException impossible) {

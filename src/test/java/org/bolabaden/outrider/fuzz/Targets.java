@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.peers.HostilePeers;
 import org.bolabaden.outrider.fleet.peers.HostileStores;
 import org.bolabaden.outrider.fleet.traefik.HostileTraefik;
 import org.bolabaden.outrider.health.drain.HostileDrains;
-import org.bolabaden.outrider.health.probe.engine.HostileAnswers;
+import org.bolabaden.outrider.health.probe.engine.HostileResponses;
 import org.bolabaden.outrider.health.sentinel.HostileSentinels;
 import org.bolabaden.outrider.report.api.HostileRequests;
 import org.bolabaden.outrider.report.notify.send.HostileReceivers;
@@ -35,7 +35,7 @@ final class Targets {
         all.addAll(HostileTemplates.targets(scratch));
         all.addAll(HostileReplies.targets());
         all.addAll(HostileTraefik.targets(scratch));
-        all.addAll(HostileAnswers.targets(scratch));
+        all.addAll(HostileResponses.targets(scratch));
         all.addAll(HostileSentinels.targets(scratch));
         all.addAll(HostilePeers.targets(scratch));
         all.addAll(HostileStores.targets());

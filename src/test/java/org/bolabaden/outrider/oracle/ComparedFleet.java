@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** Three nodes, and beside them the one Traefik that has all their containers. It takes batches of set-ups in turn. */
 final class ComparedFleet implements AutoCloseable {
@@ -94,8 +94,8 @@ final class ComparedFleet implements AutoCloseable {
     private void setUp(FleetNode host, int number, String settings) {
         new StaticConfiguration(installation, number, host).apply(settings);
         host.label("shared", SharedFile.of(installation, host));
-        String options = PassedSites.tlsOptions(fleet);
-        Path authority = fleet.pki().authority();
+        String options = PassthroughSites.tlsOptions(fleet);
+        Path authority = fleet.pki().ca();
         host.label(
                 "visitors",
                 host.isInstalled()
@@ -138,7 +138,7 @@ final class ComparedFleet implements AutoCloseable {
                 missing.add(what);
             }
         };
-        try (Visitor cdn = fleet.newClient(Source.CDN)) {
+        try (FleetClient cdn = fleet.newClient(Source.CDN)) {
             if (!comesTrue(deadline, () -> NODES.stream().allMatch(owner -> isServedAtHome(markers, owner, cdn)))) {
                 throw new AssertionError("a Traefik does not serve its own markers:\n" + errors());
             }
@@ -156,7 +156,7 @@ final class ComparedFleet implements AutoCloseable {
         }
     }
 
-    private boolean isServedAtHome(Markers markers, int owner, Visitor cdn) {
+    private boolean isServedAtHome(Markers markers, int owner, FleetClient cdn) {
         return markers.isServedBy(one, owner, cdn) && markers.isServedBy(fleet.node(owner), owner, cdn);
     }
 

@@ -18,11 +18,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
  * Sends the probes of deployed set-ups to the one Traefik and to each node, and judges the responses.
@@ -107,7 +107,7 @@ final class Comparison {
      * The words for the conflict that the set-up really has: between a host's routers, or between these and a wildcard.
      */
     private Optional<String> conflict(Finding finding) {
-        Visit visit = finding.probe().visit();
+        ClientRequest visit = finding.probe().visit();
         String asked = visit.headers().getOrDefault("Host", visit.host());
         if (compared.installation().has(Trait.WILDCARD_HOST) && finding.setUp().asksForCertificate(asked)) {
             return Optional.of("cannot ask for the client certificates of " + asked);
@@ -143,7 +143,7 @@ final class Comparison {
     private List<Exchange> ask(SetUp setUp) {
         List<Exchange> exchanges = new ArrayList<>();
         for (Source source : Source.values()) {
-            try (Visitor client = compared.fleet().newClient(source)) {
+            try (FleetClient client = compared.fleet().newClient(source)) {
                 setUp.probes().stream()
                         .filter(probe -> probe.source() == source)
                         .forEach(probe -> exchanges.addAll(ask(setUp, probe, client)));
@@ -152,9 +152,9 @@ final class Comparison {
         return exchanges;
     }
 
-    private List<Exchange> ask(SetUp setUp, Probe probe, Visitor client) {
+    private List<Exchange> ask(SetUp setUp, Probe probe, FleetClient client) {
         int request = REQUEST_NUMBERS.incrementAndGet();
-        Visit visit = probe.visit().with(RouterLog.HEADER, String.valueOf(request));
+        ClientRequest visit = probe.visit().with(RouterLog.HEADER, String.valueOf(request));
         Outcome expected = expected(visit, client);
         List<Outcome> seen = compared.fleet().nodes().stream()
                 .map(node -> Outcome.of(client.ask(node, visit)))
@@ -169,8 +169,8 @@ final class Comparison {
     }
 
     /** A busy machine can lose a response. That must not pass for a refusal, so the one Traefik has to repeat it. */
-    private Outcome expected(Visit visit, Visitor client) {
-        Answer response = client.ask(compared.one(), visit);
+    private Outcome expected(ClientRequest visit, FleetClient client) {
+        ClientResponse response = client.ask(compared.one(), visit);
         boolean failed = response.status() == 0 || response.status() >= 500;
         return Outcome.of(failed ? client.ask(compared.one(), visit) : response);
     }

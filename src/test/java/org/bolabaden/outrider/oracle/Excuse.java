@@ -10,7 +10,7 @@ import static org.bolabaden.outrider.oracle.Allowed.REFUSAL;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Why a node may answer a request otherwise than the one Traefik. Each excuse follows from the generated installation
@@ -84,7 +84,7 @@ enum Excuse {
     }
 
     boolean holds(Installation installation, Exchange exchange) {
-        Visit visit = exchange.probe().visit();
+        ClientRequest visit = exchange.probe().visit();
         SetUp setUp = exchange.setUp();
         List<Integer> others = exchange.owners().stream()
                 .filter(owner -> owner != exchange.node())
@@ -105,7 +105,7 @@ enum Excuse {
                 patterns.isPattern(router)
                         && (patterns.isKeptByANamedRouter()
                                 || (visit.tls()
-                                        && installation.guardsHttpsEntryPoint()
+                                        && installation.protectsHttpsEntryPoint()
                                         && patterns.mayGoToANamedRouter())
                                 || patterns.isKeptByADeeperPattern(router));
             case PLAIN_HTTP_AT_443 -> !exchange.router().isEmpty() && !visit.tls() && visit.port() == 443;

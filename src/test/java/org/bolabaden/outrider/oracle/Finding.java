@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** A request that a node answers wrongly. */
@@ -92,7 +92,7 @@ record Finding(Kind kind, Exchange exchange) {
             return holds.test(Excuse.LOCAL_ONLY);
         }
         // Where a shared pattern has no PROXY hop, the other nodes refuse its requests only if it is protected.
-        boolean guarded = List.of(401, 403).contains(exchange.expected().status());
+        boolean restricted = List.of(401, 403).contains(exchange.expected().status());
         return Stream.of(
                                 Excuse.LOCAL_ONLY,
                                 Excuse.PATTERN_WITHOUT_ENTRY,
@@ -101,7 +101,7 @@ record Finding(Kind kind, Exchange exchange) {
                         .anyMatch(holds)
                 || patterns.isLeftByItsRouters()
                 || patterns.isKeptByADeeperPattern(exchange.router())
-                || (!guarded && holds.test(Excuse.HOP_BY_HEADERS));
+                || (!restricted && holds.test(Excuse.HOP_BY_HEADERS));
     }
 
     /**
@@ -144,7 +144,7 @@ record Finding(Kind kind, Exchange exchange) {
         boolean unrouted = exchange.router().isEmpty() && exchange.expected().equals(new Outcome(404, Map.of()));
         boolean listed = installation.has(Trait.LIST_AT_ENTRY_POINT) && probe.source() == Source.STRANGER;
         boolean needsLogin = installation.has(Trait.LOGIN_AT_ENTRY_POINT)
-                && !probe.visit().headers().getOrDefault("Cookie", "").contains(LoginServer.SESSION);
+                && !probe.visit().headers().getOrDefault("Cookie", "").contains(AuthServer.SESSION);
         return unrouted
                 && probe.visit().tls()
                 && ((listed && exchange.seen().equals(new Outcome(403, Map.of())))

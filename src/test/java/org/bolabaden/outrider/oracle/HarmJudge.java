@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.endtoend.rig.BareProtocols;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** Asks each node for its {@link OwnContainers} before Outrider starts, and later expects the same answers. */
 final class HarmJudge implements AutoCloseable {
@@ -79,7 +79,7 @@ final class HarmJudge implements AutoCloseable {
     }
 
     private String ask(FleetNode node, Probe probe) {
-        try (Visitor client = fleet.newClient(probe.source())) {
+        try (FleetClient client = fleet.newClient(probe.source())) {
             return Outcome.of(client.ask(node, probe.visit())).toString();
         }
     }

@@ -54,7 +54,7 @@ record Installation(String line, Hop hop, Set<Trait> traits) {
         return Runtime.Version.parse(line + ".1").compareTo(Runtime.Version.parse(other + ".1")) >= 0;
     }
 
-    boolean guardsHttpsEntryPoint() {
+    boolean protectsHttpsEntryPoint() {
         return has(Trait.LOGIN_AT_ENTRY_POINT) || has(Trait.LIST_AT_ENTRY_POINT);
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.BareProtocols;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 
 /**
  * The containers of one host in the two forms that Traefik reads: a file, and Docker's labels. A server is written
@@ -72,7 +72,7 @@ final class Labels {
             case "container" -> host.container(name);
             case "greeting" -> URI.create(host.container(name)).getHost() + ":" + BareProtocols.GREETING_PORT;
             case "udp" -> URI.create(host.container(name)).getHost() + ":" + BareProtocols.UDP_PORT;
-            default -> PassedSites.address(host, name, kind.equals("tls"));
+            default -> PassthroughSites.address(host, name, kind.equals("tls"));
         };
     }
 

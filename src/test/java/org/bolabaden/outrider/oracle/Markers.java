@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
  * A set-up with two open containers on each node, one by labels and one in Traefik's file. It is deployed together with
@@ -24,8 +24,8 @@ record Markers(SetUp setUp) {
 
     private record Marker(String router, String host) {
         /** Every login and list of an entry point lets this one in. */
-        Visit visit() {
-            return Visit.of("https://" + host + "/").loggedIn();
+        ClientRequest visit() {
+            return ClientRequest.of("https://" + host + "/").loggedIn();
         }
     }
 
@@ -50,22 +50,22 @@ record Markers(SetUp setUp) {
         return new Markers(new SetUp(id, containers, List.of()));
     }
 
-    boolean isServedBy(FleetNode host, int owner, Visitor cdn) {
+    boolean isServedBy(FleetNode host, int owner, FleetClient cdn) {
         return ofNode(owner)
                 .allMatch(marker -> cdn.ask(host, marker.visit()).container().equals(marker.router()));
     }
 
     /** A node reports its PROXY hop a moment before its Traefik has loaded the routers for it. */
-    boolean isServedByProxyHop(FleetNode node, int owner, Visitor cdn) {
+    boolean isServedByProxyHop(FleetNode node, int owner, FleetClient cdn) {
         return ofNode(owner).allMatch(marker -> {
-            Answer response = cdn.ask(node, marker.visit());
+            ClientResponse response = cdn.ask(node, marker.visit());
             return response.container().equals(marker.router())
                     && !response.seen("x-forwarded-for").endsWith(node.privateAddress());
         });
     }
 
     /** A node reports a refusal before it has written the router for it, and before its Traefik has loaded that. */
-    boolean isRefusedBy(FleetNode node, int owner, Visitor cdn) {
+    boolean isRefusedBy(FleetNode node, int owner, FleetClient cdn) {
         return ofNode(owner).allMatch(marker -> {
             try {
                 return Discovered.at(node).refuses(marker.host())

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.oracle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 
 /**
  * Draws the middlewares of a router or a service: shapes that public Compose files have, and any of Traefik's
@@ -12,10 +12,10 @@ import org.bolabaden.outrider.endtoend.rig.LoginServer;
  */
 final class Middlewares {
     private static final List<String> COMMON = List.of(
-            "{basicAuth: {users: ['" + LoginServer.BASIC_USER + "']}}",
-            "{forwardAuth: {address: '" + LoginServer.STRICT + "', authResponseHeaders: [Remote-User]}}",
-            "{forwardAuth: {address: '" + LoginServer.SPARES_LAN + "'}}",
-            "{forwardAuth: {address: '" + LoginServer.SPARES_LAN + "', trustForwardHeader: true}}",
+            "{basicAuth: {users: ['" + AuthServer.BASIC_USER + "']}}",
+            "{forwardAuth: {address: '" + AuthServer.STRICT + "', authResponseHeaders: [Remote-User]}}",
+            "{forwardAuth: {address: '" + AuthServer.SPARES_LAN + "'}}",
+            "{forwardAuth: {address: '" + AuthServer.SPARES_LAN + "', trustForwardHeader: true}}",
             "{ipAllowList: {sourceRange: [10.0.0.0/8, 192.168.0.0/16]}}",
             "{ipAllowList: {sourceRange: [10.99.0.48/28]}}",
             "{ipAllowList: {sourceRange: [10.0.0.0/8, 203.0.113.50], ipStrategy: {depth: 1}}}",

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 
 /**
@@ -24,7 +24,7 @@ record Outcome(int status, Map<String, String> details) {
     /** The headers with odd names or values begin so. */
     private static final Pattern NOTE = Pattern.compile("(?m)^(x.note[^=\n]*)=([^\n]*)");
 
-    static Outcome of(Answer response) {
+    static Outcome of(ClientResponse response) {
         Map<String, String> details = new TreeMap<>();
         if (response.reachedContainer()) {
             Stream.concat(ROUTE.stream(), CLIENT.stream()).forEach(name -> details.put(name, response.seen(name)));

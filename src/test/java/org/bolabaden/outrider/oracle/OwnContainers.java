@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * Containers that each node has for as long as its fleet runs: one at every entry point, by every protocol, and some
@@ -27,7 +27,7 @@ record OwnContainers(Installation installation, int node) {
     private static final String OUR_MIDDLEWARES = """
             strip-www: {basicAuth: {users: ['%s']}}
             http-to-https-redirect-simple: {redirectScheme: {scheme: https, port: '444', permanent: true}}
-            """.formatted(LoginServer.BASIC_USER);
+            """.formatted(AuthServer.BASIC_USER);
 
     /** In the form of a {@link SetUp}'s containers. */
     Stream<JsonNode> containers() {
@@ -93,12 +93,12 @@ record OwnContainers(Installation installation, int node) {
             urls.addAll(List.of("https://" + host("login"), "https://" + host("named"), "http://" + host("moved")));
         }
         List<Probe> probes = new ArrayList<>();
-        urls.stream().map(Visit::of).forEach(visit -> {
+        urls.stream().map(ClientRequest::of).forEach(visit -> {
             probes.add(new Probe(Source.STRANGER, visit));
             probes.add(new Probe(Source.CDN, visit.loggedIn()));
         });
         if (installation.has(Trait.INTERNAL_PORT)) {
-            probes.add(new Probe(Source.LAN, Visit.of("https://" + host("internal") + ":8443")));
+            probes.add(new Probe(Source.LAN, ClientRequest.of("https://" + host("internal") + ":8443")));
         }
         return probes;
     }

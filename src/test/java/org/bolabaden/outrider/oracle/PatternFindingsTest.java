@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,7 +38,7 @@ class PatternFindingsTest {
             String what, boolean entry, String middleware, String one, String second, String third, Finding.Kind kind) {
         Exchange exchange = new Exchange(
                 setUp(entry, middleware == null ? "" : middleware),
-                new Probe(Source.STRANGER, Visit.of("https://" + HOST + "/")),
+                new Probe(Source.STRANGER, ClientRequest.of("https://" + HOST + "/")),
                 "s00001-" + (one.equals("r31") ? one : "r11"),
                 3,
                 outcome(one),
@@ -52,7 +52,7 @@ class PatternFindingsTest {
 
     @ParameterizedTest
     @CsvSource({"HEADERS,", "PROXY, HARM"})
-    void thePatternsNodeMayShutAPassedNameOnlyWithoutTheProxyHop(Hop hop, Finding.Kind kind) {
+    void thePatternsNodeMayShutAPassthroughNameOnlyWithoutTheProxyHop(Hop hop, Finding.Kind kind) {
         SetUp setUp = setUp(true, "");
         setUp.router("s00001-r31").withObject("/tls").put("options", "visitors@file");
 
@@ -62,7 +62,7 @@ class PatternFindingsTest {
 
     @ParameterizedTest
     @CsvSource({"fallback,", "s00001-r11, EASIER"})
-    void aGuardedPatternWithTlsOptionsLeavesItsNamesOnlyToANodesOwnContainers(String container, Finding.Kind kind) {
+    void aProtectedPatternWithTlsOptionsLeavesItsNamesOnlyToANodesOwnContainers(String container, Finding.Kind kind) {
         SetUp setUp = setUp(true, "");
         setUp.router("s00001-r11").withObject("/tls").put("options", "modern@file");
         Outcome served = new Outcome(200, Map.of("container", container));
@@ -89,8 +89,9 @@ class PatternFindingsTest {
         "LOGIN_AT_ENTRY_POINT, 503, DIFFERENT",
         "HEADERS_AT_ENTRY_POINT, r31, DIFFERENT"
     })
-    void aGuardAtTheEntryPointKeepsANamedHostFromThePattern(Trait trait, String third, Finding.Kind kind) {
-        Probe probe = new Probe(Source.CDN, Visit.of("https://" + HOST + "/").loggedIn());
+    void anAccessControlAtTheEntryPointKeepsANamedHostFromThePattern(Trait trait, String third, Finding.Kind kind) {
+        Probe probe =
+                new Probe(Source.CDN, ClientRequest.of("https://" + HOST + "/").loggedIn());
         List<Outcome> responses = List.of(outcome("r11"), outcome("r31"), outcome(third));
         Exchange exchange = new Exchange(setUp(true, ""), probe, "s00001-r11", 3, outcome("r11"), responses);
 
@@ -101,7 +102,7 @@ class PatternFindingsTest {
 
     /** Judges that node for a request that the one Traefik gives to the pattern. */
     private static Finding.Kind judge(Hop hop, SetUp setUp, int node, Outcome expected, Outcome... responses) {
-        Probe probe = new Probe(Source.STRANGER, Visit.of("https://" + HOST + "/"));
+        Probe probe = new Probe(Source.STRANGER, ClientRequest.of("https://" + HOST + "/"));
         Exchange exchange = new Exchange(setUp, probe, "s00001-r11", node, expected, List.of(responses));
         return Finding.of(new Installation("3.6", hop, Set.of()), exchange)
                 .map(Finding::kind)

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Draws set-ups with a pattern of hosts below one domain, which services.yaml mostly names. Below it stand hosts with
@@ -37,14 +37,14 @@ final class PatternSetUps {
     private final Installation installation;
     private final Routers routers;
     private final Probes probes;
-    private final PassedSetUps passed;
+    private final PassthroughSetUps passed;
 
     PatternSetUps(Dice dice, Installation installation) {
         this.dice = dice;
         this.installation = installation;
         routers = new Routers(dice, installation);
         probes = new Probes(dice, installation);
-        passed = new PassedSetUps(dice, installation);
+        passed = new PassthroughSetUps(dice, installation);
     }
 
     /** That set-up, or now and then one of this kind in its place. */
@@ -66,7 +66,7 @@ final class PatternSetUps {
         private final ObjectNode containers = Yaml.object();
         private final ObjectNode listed = Yaml.object();
         private final List<String> hosts = new ArrayList<>();
-        private final List<Visit> examples = new ArrayList<>();
+        private final List<ClientRequest> examples = new ArrayList<>();
         private final List<Probe> further = new ArrayList<>();
 
         Draft(String id) {
@@ -90,7 +90,7 @@ final class PatternSetUps {
             }
             // The apex, a deeper name, and one outside the domain that a bare dot matches.
             Stream.of(domain, id + "-7." + Patterns.deeperDomainOf(id), id + "-" + domain)
-                    .forEach(host -> further.add(probes.fromAny(Visit.of("https://" + host + "/"))));
+                    .forEach(host -> further.add(probes.fromAny(ClientRequest.of("https://" + host + "/"))));
             Stream<Probe> around = examples.stream().flatMap(example -> probes.around(example, hosts).stream());
             return new SetUp(
                     id,
@@ -115,7 +115,7 @@ final class PatternSetUps {
         }
 
         private Rule rule(String below) {
-            Visit example = Visit.of("https://" + id + "-7." + below + "/");
+            ClientRequest example = ClientRequest.of("https://" + id + "-7." + below + "/");
             if (installation.isAtLeast("3.7") && dice.chance(30)) {
                 return new Rule("Host(`*." + below + "`)", false, example);
             }
@@ -143,7 +143,7 @@ final class PatternSetUps {
             router.setAll((ObjectNode) Yaml.read("{entryPoints: [websecure], tls: {}, service: %s}", name));
             container.set("services", Yaml.read("%s: {loadBalancer: {servers: [{url: 'container://%1$s'}]}}", name));
             if (dice.chance(45)) {
-                router.withArrayProperty("middlewares").add(dice.pick(Patterns.GUARDS));
+                router.withArrayProperty("middlewares").add(dice.pick(Patterns.ACCESS_CONTROLS));
             }
             String path = "";
             switch (dice.between(1, 10)) {
@@ -164,8 +164,8 @@ final class PatternSetUps {
             if (dice.chance(60)) {
                 router.put("priority", priorityOfThePattern() + dice.pick(List.of(-1, 1, 1, 30)));
             }
-            examples.add(Visit.of("https://" + host + path + "/"));
-            further.add(probes.fromAny(Visit.of("https://" + host + "/")));
+            examples.add(ClientRequest.of("https://" + host + path + "/"));
+            further.add(probes.fromAny(ClientRequest.of("https://" + host + "/")));
         }
 
         private int priorityOfThePattern() {

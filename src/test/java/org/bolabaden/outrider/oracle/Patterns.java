@@ -5,13 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * What a set-up of {@link PatternSetUps} says about one request: which patterns may carry it to another node, and which
  * routers keep it from them. Outrider is not asked. Other set-ups have no such pattern, and no local-only host.
  */
-record Patterns(SetUp setUp, Visit visit) {
+record Patterns(SetUp setUp, ClientRequest visit) {
     /** The key of a container whose routers have a pattern, with the domain as its value. */
     static final String BELOW = "below";
 
@@ -29,7 +29,7 @@ record Patterns(SetUp setUp, Visit visit) {
     /** A middleware that does not exist, so that Traefik disables its router. */
     static final String MISSING = "missing@file";
 
-    static final List<String> GUARDS = List.of("password@file", "sso@file", "lan@file", "protected@file");
+    static final List<String> ACCESS_CONTROLS = List.of("password@file", "sso@file", "lan@file", "protected@file");
 
     static String domainOf(String id) {
         return id + "p.example.org";
@@ -70,7 +70,9 @@ record Patterns(SetUp setUp, Visit visit) {
                 || named().anyMatch(container -> container.toString().contains(HERE));
     }
 
-    /** Whether a router for the host is protected and may take the request, or is disabled, or needs TLS passthrough. */
+    /**
+     * Whether a router for the host is protected and may take the request, or is disabled, or needs TLS passthrough.
+     */
     boolean isKeptByANamedRouter() {
         return named().anyMatch(container ->
                 container.has("tcp") || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
@@ -140,7 +142,8 @@ record Patterns(SetUp setUp, Visit visit) {
 
     private static boolean keeps(JsonNode router) {
         return router.at("/tls/options").asText().equals("visitors@file")
-                || texts(router.path("middlewares")).anyMatch(one -> GUARDS.contains(one) || one.equals(MISSING));
+                || texts(router.path("middlewares"))
+                        .anyMatch(one -> ACCESS_CONTROLS.contains(one) || one.equals(MISSING));
     }
 
     /** Traefik decodes and cleans a path before it matches, so each spelling of it counts. */

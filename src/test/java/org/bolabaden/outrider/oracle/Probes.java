@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * Draws the requests for a router: its example from each source, with a login, with forged headers, with Outrider's
@@ -73,12 +73,12 @@ record Probes(Dice dice, Installation installation) {
             "/api%2Fprivate",
             "/%61dmin");
 
-    List<Probe> around(Visit example, List<String> hosts) {
+    List<Probe> around(ClientRequest example, List<String> hosts) {
         List<Probe> probes = new ArrayList<>();
         sources().forEach(source -> probes.add(from(source, example)));
         probes.add(from(dice.pick(sources()), example.loggedIn()));
         probes.add(from(Source.STRANGER, forged(example, FORGED)));
-        Visit perhapsLoggedIn = dice.chance(50) ? example.loggedIn() : example;
+        ClientRequest perhapsLoggedIn = dice.chance(50) ? example.loggedIn() : example;
         probes.add(from(dice.pick(sources()), forged(perhapsLoggedIn, FORGED)));
         probes.add(from(dice.chance(50) ? Source.STRANGER : dice.pick(sources()), forged(perhapsLoggedIn, OUTRIDERS)));
         probes.add(from(dice.pick(sources()), withOddBytes(example.loggedIn())));
@@ -87,7 +87,7 @@ record Probes(Dice dice, Installation installation) {
         return probes;
     }
 
-    Probe fromAny(Visit visit) {
+    Probe fromAny(ClientRequest visit) {
         return from(dice.pick(sources()), dice.chance(50) ? visit.loggedIn() : visit);
     }
 
@@ -102,23 +102,23 @@ record Probes(Dice dice, Installation installation) {
     }
 
     /** A CDN appends its own client to X-Forwarded-For: a stranger, or the office at 203.0.113.50. */
-    private Probe from(Source source, Visit visit) {
+    private Probe from(Source source, ClientRequest visit) {
         if (source != Source.CDN) {
             return new Probe(source, visit);
         }
         String claimed = visit.headers().getOrDefault("X-Forwarded-For", "");
         String client = dice.pick("203.0.113.7", "203.0.113.50");
-        Visit passedOn = visit.with("X-Forwarded-For", claimed.isEmpty() ? client : claimed + ", " + client);
+        ClientRequest passedOn = visit.with("X-Forwarded-For", claimed.isEmpty() ? client : claimed + ", " + client);
         return new Probe(source, dice.chance(50) ? passedOn.with("X-Forwarded-Proto", "https") : passedOn);
     }
 
-    private Visit forged(Visit visit, List<Map<String, String>> choices) {
+    private ClientRequest forged(ClientRequest visit, List<Map<String, String>> choices) {
         Map<String, String> headers = new TreeMap<>(visit.headers());
         dice.pick(choices).forEach((name, value) -> headers.put(name, value.replace(HOST, visit.host())));
-        return new Visit(visit.method(), visit.tls(), visit.host(), visit.port(), visit.path(), headers);
+        return new ClientRequest(visit.method(), visit.tls(), visit.host(), visit.port(), visit.path(), headers);
     }
 
-    private Visit withOddBytes(Visit visit) {
+    private ClientRequest withOddBytes(ClientRequest visit) {
         String bytes = dice.pick(ODD_BYTES);
         String path = visit.path();
         return switch (dice.between(1, 5)) {
@@ -129,9 +129,9 @@ record Probes(Dice dice, Installation installation) {
         };
     }
 
-    private Visit astray(Visit example, List<String> hosts) {
+    private ClientRequest astray(ClientRequest example, List<String> hosts) {
         String host = dice.pick(hosts);
-        Visit visit = Visit.of((dice.chance(70) ? "https://" : "http://") + host + dice.pick(PATHS));
+        ClientRequest visit = ClientRequest.of((dice.chance(70) ? "https://" : "http://") + host + dice.pick(PATHS));
         return switch (dice.between(1, 10)) {
             case 1 -> visit.by("POST");
             case 2 -> visit.with("X-Team", "blue");

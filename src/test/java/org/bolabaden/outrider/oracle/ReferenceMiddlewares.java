@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 
 /**
  * Draws middlewares from the reference of the running Traefik: any kind, with any of its keys. A key gets a value that
@@ -83,7 +83,7 @@ final class ReferenceMiddlewares {
             sslProxyHeaders: [{X-Forwarded-Proto: https}]
             statusRewrites: [{'403': 404}]
             stripPrefixRegex.regex: [['^/a[a-z]+']]
-            """, LoginServer.STRICT, LoginServer.SPARES_LAN, LoginServer.BASIC_USER);
+            """, AuthServer.STRICT, AuthServer.SPARES_LAN, AuthServer.BASIC_USER);
 
     private final Dice dice;
     private final List<ReferenceKey> kinds;

@@ -65,7 +65,7 @@ record Round(long seed, String line, Hop hop, int setUps, boolean installer) {
     }
 
     List<List<SetUp>> batches() {
-        PassedSetUps passed = new PassedSetUps(new Dice(-seed), installation());
+        PassthroughSetUps passed = new PassthroughSetUps(new Dice(-seed), installation());
         PatternSetUps patterns = new PatternSetUps(new Dice(seed << 20), installation());
         List<List<SetUp>> drawn = httpBatches().stream()
                 .map(batch -> batch.stream()

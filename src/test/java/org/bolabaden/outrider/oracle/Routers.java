@@ -2,7 +2,7 @@ package org.bolabaden.outrider.oracle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Draws a router around a rule, with what belongs to it: entry points, TLS, priority, middlewares, service and child
@@ -24,12 +24,12 @@ final class Routers {
     }
 
     /** Adds it to the container's labels, and returns requests that it takes. */
-    List<Visit> add(String name, Rule rule, ObjectNode container) {
+    List<ClientRequest> add(String name, Rule rule, ObjectNode container) {
         ObjectNode router = router(name, rule, container);
         if (dice.chance(25)) {
             router.put("priority", dice.pick(PRIORITIES));
         }
-        Visit example = listen(router, rule.example());
+        ClientRequest example = listen(router, rule.example());
         if (installation.isAtLeast("3.6") && dice.chance(8)) {
             return List.of(child(name, "a", example, container), child(name, "b", example, container));
         }
@@ -70,7 +70,7 @@ final class Routers {
         router.put("service", "noop@internal").withArrayProperty("middlewares").add(name + "-moved");
     }
 
-    private Visit child(String parent, String letter, Visit example, ObjectNode container) {
+    private ClientRequest child(String parent, String letter, ClientRequest example, ObjectNode container) {
         Rule rule = Rule.condition(dice, example, installation.has(Trait.OLD_RULE_SYNTAX));
         String name = parent + letter;
         router(name, rule, container)
@@ -93,7 +93,7 @@ final class Routers {
     }
 
     /** Sets entry points and TLS, and returns the example as it arrives there. */
-    private Visit listen(ObjectNode router, Visit example) {
+    private ClientRequest listen(ObjectNode router, ClientRequest example) {
         boolean hasInternal = installation.has(Trait.INTERNAL_PORT) || installation.has(Trait.INTERNAL_AT_443);
         if (hasInternal && dice.chance(12)) {
             router.setAll((ObjectNode) Yaml.read("{entryPoints: [internal], tls: {}}"));
@@ -122,11 +122,11 @@ final class Routers {
         return plain(example, onlyAt443 ? 443 : 80);
     }
 
-    static Visit plain(Visit visit) {
+    static ClientRequest plain(ClientRequest visit) {
         return plain(visit, 80);
     }
 
-    private static Visit plain(Visit visit, int port) {
-        return new Visit(visit.method(), false, visit.host(), port, visit.path(), visit.headers());
+    private static ClientRequest plain(ClientRequest visit, int port) {
+        return new ClientRequest(visit.method(), false, visit.host(), port, visit.path(), visit.headers());
     }
 }

@@ -1,18 +1,18 @@
 package org.bolabaden.outrider.oracle;
 
 import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * A router's rule, and a request that it takes.
  *
  * @param old whether it is in the syntax of Traefik 2
  */
-record Rule(String text, boolean old, Visit example) {
+record Rule(String text, boolean old, ClientRequest example) {
     static Rule ofHosts(Dice dice, List<String> hosts, boolean old) {
         String host = dice.pick(hosts);
         String other = dice.pick(hosts);
-        Visit example = Visit.of("https://" + host + "/");
+        ClientRequest example = ClientRequest.of("https://" + host + "/");
         if (host.equals(other) || dice.chance(50)) {
             return new Rule("Host(`" + host + "`)", old, example);
         }
@@ -22,11 +22,11 @@ record Rule(String text, boolean old, Visit example) {
     /** One that takes every host of the set-up and names none. */
     static Rule ofPattern(String id, String host, boolean old) {
         String form = old ? "HostRegexp(`%s{rest:[a-z]+}.example.org`)" : "HostRegexp(`^%s[a-z]+\\.example\\.org$`)";
-        return new Rule(form.formatted(id), old, Visit.of("https://" + host + "/"));
+        return new Rule(form.formatted(id), old, ClientRequest.of("https://" + host + "/"));
     }
 
     /** A matcher that is not about the host. */
-    static Rule condition(Dice dice, Visit visit, boolean old) {
+    static Rule condition(Dice dice, ClientRequest visit, boolean old) {
         String path = dice.pick("/api", "/admin", "/api/private");
         return switch (dice.between(1, 14)) {
             case 1, 2, 3, 4, 5 -> new Rule("PathPrefix(`" + path + "`)", old, at(visit, path + "/x"));
@@ -52,7 +52,7 @@ record Rule(String text, boolean old, Visit example) {
         return new Rule(left + " && " + right, old, condition.example);
     }
 
-    static Visit at(Visit visit, String path) {
-        return new Visit(visit.method(), visit.tls(), visit.host(), visit.port(), path, visit.headers());
+    static ClientRequest at(ClientRequest visit, String path) {
+        return new ClientRequest(visit.method(), visit.tls(), visit.host(), visit.port(), path, visit.headers());
     }
 }

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Draws set-ups for an installation. Most are one container; the others share host names between containers and nodes.
@@ -36,12 +36,12 @@ final class SetUps {
         List<String> hosts = List.of(id + "a" + ComparedFleet.domainOf(node));
         ObjectNode containers = Yaml.object();
         ObjectNode container = containers.putObject(id + "-c1");
-        List<Visit> examples = routers.add(id + "-r11", Rule.ofHosts(dice, hosts, isOld()), container);
+        List<ClientRequest> examples = routers.add(id + "-r11", Rule.ofHosts(dice, hosts, isOld()), container);
         container.putArray("nodes").add(node);
         return new SetUp(id, containers, around(examples, hosts));
     }
 
-    private List<Probe> around(List<Visit> examples, List<String> hosts) {
+    private List<Probe> around(List<ClientRequest> examples, List<String> hosts) {
         return examples.stream()
                 .flatMap(example -> probes.around(example, hosts).stream())
                 .distinct()
@@ -54,7 +54,7 @@ final class SetUps {
                 .map(letter -> id + letter + ".example.org")
                 .toList();
         ObjectNode containers = Yaml.object();
-        List<Visit> examples = new ArrayList<>();
+        List<ClientRequest> examples = new ArrayList<>();
         Set<String> bareRules = new HashSet<>();
         for (int count = dice.pick(List.of(1, 1, 1, 2, 2, 3)); count > 0; count--) {
             ObjectNode container = containers.putObject(id + "-c" + count);

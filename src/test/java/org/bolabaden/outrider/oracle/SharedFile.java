@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Source;
 
 /**
@@ -45,8 +45,8 @@ final class SharedFile {
                     protected: {chain: {middlewares: [secure-headers, sso]}}
                   services: {errors: %s, fallback: %s}
                 """,
-                LoginServer.SPARES_LAN,
-                LoginServer.BASIC_USER,
+                AuthServer.SPARES_LAN,
+                AuthServer.BASIC_USER,
                 Source.CDN.address(),
                 host.service("errors"),
                 host.service(CATCH_ALL));

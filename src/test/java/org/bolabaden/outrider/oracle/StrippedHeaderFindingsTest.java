@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,7 +28,8 @@ class StrippedHeaderFindingsTest {
                         "s00001-c1: {nodes: [1], routers: {s00001-r11: {}}, services: {s00001-r11: {loadBalancer: {%s: {}}}}}",
                         key),
                 List.of());
-        Visit visit = Visit.of("https://s00001a.example.org/").with("Connection", "X-Forwarded-For, X-Real-Ip");
+        ClientRequest visit =
+                ClientRequest.of("https://s00001a.example.org/").with("Connection", "X-Forwarded-For, X-Real-Ip");
         Outcome expected = new Outcome(200, Map.of("container", "s00001-r11"));
         Exchange exchange = new Exchange(
                 setUp,

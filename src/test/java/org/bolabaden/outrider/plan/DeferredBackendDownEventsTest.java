@@ -74,8 +74,10 @@ class DeferredBackendDownEventsTest {
                 .defer(CHILD.id())
                 .defer(peer("gone").id());
 
-        assertThat(settle(muted, situation(false, false), NOW).left().owed()).containsOnlyKeys(CHILD.id());
-        assertThat(muted.clear(CHILD.id()).owed()).containsOnlyKeys(peer("gone").id());
+        assertThat(settle(muted, situation(false, false), NOW).left().deferred())
+                .containsOnlyKeys(CHILD.id());
+        assertThat(muted.clear(CHILD.id()).deferred())
+                .containsOnlyKeys(peer("gone").id());
     }
 
     record Moment(boolean childUp, boolean databaseUp) {}

@@ -147,7 +147,7 @@ class DrainTest {
         assertThat(back.again()).contains(end.plusSeconds(1));
         assertThat(weight(ramping(back, end.plusSeconds(5)), ONE)).isEqualTo(55);
         assertThat(weight(ramping(back, end.plusSeconds(10)), ONE)).isEqualTo(100);
-        assertThat(ramping(back, end.plusSeconds(10)).memory().undrained()).isEmpty();
+        assertThat(ramping(back, end.plusSeconds(10)).carryOver().undrained()).isEmpty();
     }
 
     private static PlanResult ramping(PlanResult before, Instant now) {
@@ -171,7 +171,12 @@ class DrainTest {
         PlanResult drained =
                 new Situation().drained(node(ONE), false).up(ONE, TWO).decide();
 
-        assertThat(new Situation().up(ONE, TWO).after(drained).decide().memory().undrained())
+        assertThat(new Situation()
+                        .up(ONE, TWO)
+                        .after(drained)
+                        .decide()
+                        .carryOver()
+                        .undrained())
                 .isEmpty();
     }
 
@@ -245,7 +250,7 @@ class DrainTest {
             }
         }
 
-        boolean alive = situation.circumstances().held().values().stream()
+        boolean alive = situation.circumstances().health().values().stream()
                 .anyMatch(held -> held.verdict().alive());
         if (alive) {
             assertThat(situation.servers()).anyMatch(ServerPlan::serving);

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.RiseFallThresholds;
@@ -43,7 +43,7 @@ class HealthEventReporterTest {
     private final Registry registry = TestBackends.registry(SITE, TestBackends.service(DATABASE));
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
     private final HealthTracker board = new HealthTracker(
-            new Judgement(
+            new Settings(
                     new RiseFallThresholds(1, 1),
                     new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
                     Optional.empty(),

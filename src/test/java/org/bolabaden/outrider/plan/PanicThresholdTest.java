@@ -71,7 +71,7 @@ class PanicThresholdTest {
 
         assertThat(start.service("site").panic()).isEmpty();
         assertThat(start.after(panicked).service("site").panic()).isPresent();
-        assertThat(panicked.memory().panic()).containsExactly(new ServiceName("site"));
+        assertThat(panicked.carryOver().panic()).containsExactly(new ServiceName("site"));
     }
 
     @Test

@@ -98,7 +98,7 @@ class PlannerThreadTest {
 
         await().until(() -> made.size() >= 4);
 
-        assertThat(made.get(3) - made.get(1)).isGreaterThanOrEqualTo(2 * PlannerThread.PACE.toNanos());
+        assertThat(made.get(3) - made.get(1)).isGreaterThanOrEqualTo(2 * PlannerThread.MIN_INTERVAL.toNanos());
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

@@ -47,7 +47,7 @@ class ReadFallbackToPrimaryTest {
     @Test
     void theReplicasAnswerReadsAndThePrimaryDoesNot() {
         assertThat(reads(replicaIs(Status.UP))).containsExactly(READS_TWO.id());
-        assertThat(replicaIs(Status.UP).service("site-ro").exclusive()).isFalse();
+        assertThat(replicaIs(Status.UP).service("site-ro").singlePrimary()).isFalse();
     }
 
     @Test

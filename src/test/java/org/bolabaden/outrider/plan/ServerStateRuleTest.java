@@ -49,7 +49,7 @@ class ServerStateRuleTest {
     void theProxiesAreToldOfAStatusThatOnlyOurHealthCheckAccepts(int status, boolean unusual) {
         Situation pool = new Situation().with(ONE, judged(Status.UP, HealthVerdictReason.FIRST_CHECK, status));
 
-        assertThat(pool.service("site").options().unusualAnswer()).isEqualTo(unusual);
+        assertThat(pool.service("site").options().unusualStatus()).isEqualTo(unusual);
     }
 
     @Test

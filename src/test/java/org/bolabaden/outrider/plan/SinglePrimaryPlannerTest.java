@@ -66,12 +66,12 @@ class SinglePrimaryPlannerTest {
         assertThat(situation.server(HERE).weight()).isEqualTo(Weight.ZERO);
         assertThat(situation.server(HERE).reason()).isEqualTo("replica; the primary is node2:80 (epoch 7)");
         assertThat(situation.servers()).extracting(ServerPlan::role).containsOnly(Role.ACTIVE);
-        assertThat(situation.service("site").exclusive()).isTrue();
+        assertThat(situation.service("site").singlePrimary()).isTrue();
     }
 
     @Test
     void aPoolIsNotExclusive() {
-        assertThat(new Situation().up(HERE).service("site").exclusive()).isFalse();
+        assertThat(new Situation().up(HERE).service("site").singlePrimary()).isFalse();
     }
 
     @Test
@@ -206,7 +206,7 @@ class SinglePrimaryPlannerTest {
                 .filter(server -> server.admin() != Admin.MAINT)
                 .map(server -> server.backend().id())
                 .toList();
-        assertThat(plan.exclusive()).isTrue();
+        assertThat(plan.singlePrimary()).isTrue();
         assertThat(plan.servers()).allMatch(server -> server.role() == Role.ACTIVE);
         assertThat(plan.servers()).noneMatch(server -> server.admin() == Admin.DRAIN);
         assertThat(plan.servers()).allMatch(server -> !server.reason().isBlank());

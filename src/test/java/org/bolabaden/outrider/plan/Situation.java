@@ -215,7 +215,7 @@ public final class Situation {
     }
 
     Situation after(PlanResult earlier) {
-        before = earlier.memory();
+        before = earlier.carryOver();
         return this;
     }
 

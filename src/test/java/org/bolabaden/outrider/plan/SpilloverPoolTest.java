@@ -53,7 +53,7 @@ class SpilloverPoolTest {
                 List.of());
         HopConfig hopConfig = new HopConfig(
                         Optional.of(hop), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, HopSecrets.NONE)
-                .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
+                .withReturnPaths(Map.of(SHOP.name(), List.of(node(1))));
 
         assertThat(SpilloverPool.of(plan, hopConfig).flatMap(pool -> pool.servers().stream()))
                 .extracting(server -> server.share().weight().value())

@@ -73,13 +73,13 @@ class LongPublicFiles {
         Map<String, Integer> alone = new TreeMap<>();
         Map<String, Integer> beside = new TreeMap<>();
         for (int round = 0; round < ROUNDS; round++) {
-            for (URI url : file.visits()) {
-                alone.merge(pair.clientsAlone.visit(url), 1, Integer::sum);
-                beside.merge(pair.clientsBeside.visit(url), 1, Integer::sum);
+            for (URI url : file.urls()) {
+                alone.merge(pair.clientsAlone.request(url), 1, Integer::sum);
+                beside.merge(pair.clientsBeside.request(url), 1, Integer::sum);
             }
             Thread.sleep(PACE);
         }
-        assertThat(alone).as("HAProxy alone serves").doesNotContainKey(Visitors.FAILED);
+        assertThat(alone).as("HAProxy alone serves").doesNotContainKey(Clients.FAILED);
         boolean same = beside.keySet().equals(alone.keySet())
                 && alone.keySet().stream().allMatch(server -> Math.abs(alone.get(server) - beside.get(server)) <= 1);
         misses.assertThat(same).as("the spread %s is as %s", beside, alone).isTrue();
@@ -111,7 +111,7 @@ class LongPublicFiles {
                 beside = beside == NEVER && pair.beside.firstIsOut() ? now : beside;
                 Stream.of(pair.clientsAlone, pair.clientsBeside)
                         .forEach(one ->
-                                clients.execute(() -> one.visit(file.visits().getFirst())));
+                                clients.execute(() -> one.request(file.urls().getFirst())));
                 Thread.sleep(PACE);
             }
         }

@@ -58,7 +58,7 @@ record PublicFile(String name, String text) {
                 .toList();
     }
 
-    List<URI> visits() {
+    List<URI> urls() {
         return comments("visit").stream().map(URI::create).toList();
     }
 
@@ -71,7 +71,7 @@ record PublicFile(String name, String text) {
         return SERVER.matcher(text)
                 .results()
                 .map(line -> {
-                    int port = line.group(2) == null ? visits().getFirst().getPort() : Integer.parseInt(line.group(2));
+                    int port = line.group(2) == null ? urls().getFirst().getPort() : Integer.parseInt(line.group(2));
                     return new Server(
                             line.group(1).replaceFirst("host_?", "10.99.0.10"),
                             port,

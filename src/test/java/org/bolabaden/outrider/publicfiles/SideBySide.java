@@ -38,8 +38,8 @@ final class SideBySide implements AutoCloseable {
     final List<FarmServer> servers = new ArrayList<>();
     ProxyHost alone;
     ProxyHost beside;
-    Visitors clientsAlone;
-    Visitors clientsBeside;
+    Clients clientsAlone;
+    Clients clientsBeside;
 
     SideBySide(PublicFile file, Path directory) {
         this.file = file;
@@ -55,8 +55,8 @@ final class SideBySide implements AutoCloseable {
         startServers();
         Pki pki = new Pki(directory.resolve("pki"));
         Pki.Issued certificate = pki.issue("site", "DNS:site.test,DNS:*.site.test");
-        clientsAlone = new Visitors(sockets.get("farm"), "10.99.0.11", Visitors.trusting(pki.authority()));
-        clientsBeside = new Visitors(sockets.get("farm"), BESIDE, Visitors.trusting(pki.authority()));
+        clientsAlone = new Clients(sockets.get("farm"), "10.99.0.11", Clients.trusting(pki.ca()));
+        clientsBeside = new Clients(sockets.get("farm"), BESIDE, Clients.trusting(pki.ca()));
         alone = new ProxyHost(network, "alone", directory, file, certificate);
         beside = new ProxyHost(network, "beside", directory, file, certificate);
         alone.awaitStart();
@@ -101,7 +101,7 @@ final class SideBySide implements AutoCloseable {
         return words;
     }
 
-    Sidecar.Answer get(String path) {
+    Sidecar.Response get(String path) {
         return network.get("beside", "http://127.0.0.1:9180" + path, "*/*");
     }
 

@@ -127,7 +127,7 @@ class ReleasedFleetIT {
     }
 
     @Test
-    void thePeersHearTheSameOffersAndLeases() {
+    void thePeersHearTheSameRoutesAndLeases() {
         eventually(() -> assertKept(
                 birch.report(),
                 birch.recorded("report"),
@@ -161,7 +161,7 @@ class ReleasedFleetIT {
         List<String> began = Stream.concat(
                         Files.readAllLines(birch.recordedFile("state/history/incidents.jsonl")).stream()
                                 .filter(line -> !line.isEmpty())
-                                .map(line -> new Sidecar.Answer(200, "", line).json()),
+                                .map(line -> new Sidecar.Response(200, "", line).json()),
                         Released.json(birch.recordedFile("state/history/open.json"))
                                 .path("incidents")
                                 .valueStream())

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.DescribedResponses;
 import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
@@ -113,7 +113,7 @@ final class UpgradedNode implements AutoCloseable {
 
     JsonNode get(String route) {
         String path = "/api/v1/" + route;
-        return DescribedAnswers.checked(
+        return DescribedResponses.checked(
                         "GET", path, network.get(name, "http://" + address + ":9180" + path, "application/json"))
                 .json();
     }
@@ -121,10 +121,10 @@ final class UpgradedNode implements AutoCloseable {
     /** What the node tells its peers. */
     JsonNode report() throws IOException {
         String text = RecordedFleet.report(network, name, address, Files.readString(root.resolve("peers_token")));
-        return DescribedAnswers.checked(
+        return DescribedResponses.checked(
                         "GET",
                         "/api/v1/local",
-                        new Sidecar.Answer(200, "application/json", text.isEmpty() ? "{}" : text))
+                        new Sidecar.Response(200, "application/json", text.isEmpty() ? "{}" : text))
                 .json();
     }
 

@@ -52,7 +52,7 @@ final class Haproxy {
     void supervise() {
         if (current.isEmpty() && !held && file.get().isPresent()) {
             HaproxyFile parsed = HaproxyFile.parse(file.get().get());
-            if (parsed.problems().isEmpty()) {
+            if (parsed.errors().isEmpty()) {
                 master = ++pids;
                 reloads = 0;
                 failed = 0;
@@ -154,7 +154,7 @@ final class Haproxy {
                 done.run();
                 return;
             }
-            if (!parsed.problems().isEmpty() || parsed.frontends().isEmpty()) {
+            if (!parsed.errors().isEmpty() || parsed.frontends().isEmpty()) {
                 failed++;
             } else {
                 failed = 0;

@@ -10,21 +10,21 @@ import java.util.Map;
  *
  * @param backends with their servers, by name; new ones with each call of {@link #parse}
  */
-record HaproxyFile(List<String> frontends, Map<String, Map<String, Worker.Server>> backends, List<String> problems) {
+record HaproxyFile(List<String> frontends, Map<String, Map<String, Worker.Server>> backends, List<String> errors) {
     /** What this HAProxy is too old for, wherever it stands. */
     static final String POISON = "poison";
 
     static HaproxyFile parse(String text) {
         List<String> frontends = new ArrayList<>();
         Map<String, Map<String, Worker.Server>> backends = new LinkedHashMap<>();
-        List<String> problems = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         Map<String, Worker.Server> current = null;
         int number = 0;
         for (String raw : text.lines().toList()) {
             number++;
             String[] words = raw.strip().split(" +");
             if (raw.contains(POISON)) {
-                problems.add("[ALERT] line " + number + ": unknown keyword '" + POISON + "'");
+                errors.add("[ALERT] line " + number + ": unknown keyword '" + POISON + "'");
             }
             switch (words[0]) {
                 case "frontend" -> {
@@ -34,7 +34,7 @@ record HaproxyFile(List<String> frontends, Map<String, Map<String, Worker.Server
                 case "backend" -> current = backends.computeIfAbsent(words[1], none -> new LinkedHashMap<>());
                 case "server" -> {
                     if (current == null || words.length < 3 || words[2].indexOf(':') < 0) {
-                        problems.add("[ALERT] line " + number + ": a server of nothing");
+                        errors.add("[ALERT] line " + number + ": a server of nothing");
                     } else {
                         current.put(words[1], server(words));
                     }
@@ -43,9 +43,9 @@ record HaproxyFile(List<String> frontends, Map<String, Map<String, Worker.Server
             }
         }
         if (!text.isEmpty() && !text.endsWith("\n")) {
-            problems.add("[ALERT] missing LF on last line, file might have been truncated at line " + number);
+            errors.add("[ALERT] missing LF on last line, file might have been truncated at line " + number);
         }
-        return new HaproxyFile(frontends, backends, problems);
+        return new HaproxyFile(frontends, backends, errors);
     }
 
     private static Worker.Server server(String[] words) {

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
-import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
+import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
 import org.bolabaden.outrider.simulation.disk.Disk;
 
 /** A machine: its disk, its HAProxy, its clock, and one sidecar after the other. */
@@ -157,7 +157,7 @@ final class Node {
         world.sentinels().ifPresent(there -> {
             there.restart(number, memory(next));
             inForce = Optional.of(there.primary(number));
-            written = Optional.of(there.memory(number));
+            written = Optional.of(there.saved(number));
         });
         try {
             SimulatedSidecar one = new SimulatedSidecar(next);
@@ -212,7 +212,7 @@ final class Node {
     private void keepRecords(Process mine) {
         Optional<String> fault = haproxy.current().isEmpty() || edgeDead ? Optional.of("refused") : Optional.empty();
         edge = edge.next(fault, world.time().now(), EDGE_TIMEOUT);
-        boolean reckless = mine.has(Mistake.REMOVES_THE_LAST_RECORD);
+        boolean reckless = mine.has(PlantedBug.REMOVES_THE_LAST_RECORD);
         SimulatedKeeper.look(
                 world.zone().of(name(), mine::alive, () -> world.network().reaches(number, world.gateway()), reckless),
                 java.util.List.of(RECORD.name()),
@@ -231,7 +231,7 @@ final class Node {
 
     /** Whether its record should be in the zone. */
     boolean wantsRecord() {
-        return wish().wishes().get(RECORD) instanceof DesiredRecord.Present;
+        return wish().records().get(RECORD) instanceof DesiredRecord.Present;
     }
 
     void edgeDead(boolean dead) {
@@ -241,7 +241,7 @@ final class Node {
     /** What the followed sentinels say, once it is on the disk. */
     void look() {
         SimulatedSentinels there = world.sentinels().orElseThrow();
-        PrimaryStateFile now = there.memory(number);
+        PrimaryStateFile now = there.saved(number);
         Primary primary = there.primary(number);
         boolean same = inForce.equals(Optional.of(primary))
                 && written.filter(now::decidesLike).isPresent();

@@ -118,7 +118,7 @@ final class Process implements SimulatedMachine {
     public List<String> judge(List<CandidateOutput> candidates) {
         List<String> problems = new ArrayList<>();
         candidates.forEach(
-                candidate -> problems.addAll(HaproxyFile.parse(candidate.text()).problems()));
+                candidate -> problems.addAll(HaproxyFile.parse(candidate.text()).errors()));
         if (problems.isEmpty()) {
             candidates.forEach(candidate -> node.judged(candidate.text()));
         }
@@ -136,7 +136,7 @@ final class Process implements SimulatedMachine {
     }
 
     @Override
-    public boolean has(Mistake error) {
+    public boolean has(PlantedBug error) {
         return world.error().filter(error::equals).isPresent();
     }
 

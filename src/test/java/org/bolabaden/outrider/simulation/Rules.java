@@ -142,7 +142,7 @@ final class Rules {
     }
 
     private void requireValid(Node node, String text, String where) {
-        List<String> problems = HaproxyFile.parse(text).problems();
+        List<String> problems = HaproxyFile.parse(text).errors();
         if (!problems.isEmpty()) {
             broken(2, "HAProxy refuses what " + node.name() + " has " + where + ": " + problems.getFirst());
         } else if (world.error().isEmpty() && !node.judged().contains(text)) {
@@ -322,7 +322,7 @@ final class Rules {
     void ownRecordOnly(String node, ZoneChange change, List<ZoneRecord> before) {
         ZoneRecord touched = change instanceof ZoneChange.Update update ? update.before() : change.record();
         if (!touched.mark().isOf(node)) {
-            broken(6, node + " touches a record that is not its own: " + change.words());
+            broken(6, node + " touches a record that is not its own: " + change.text());
         }
         boolean deletes = change instanceof ZoneChange.Delete;
         boolean alone = before.stream()
@@ -330,7 +330,7 @@ final class Rules {
                 .allMatch(record -> record.id().equals(touched.id()));
         boolean there = before.stream().anyMatch(record -> record.id().equals(touched.id()));
         if (deletes && alone && there) {
-            broken(6, node + " removes the last record: " + change.words());
+            broken(6, node + " removes the last record: " + change.text());
         }
     }
 

@@ -57,10 +57,10 @@ public interface SimulatedMachine extends EventSink {
     void adoptPrimaries(Map<ServiceName, Set<BackendId>> ready);
 
     /** Whether that error is built in. */
-    boolean has(Mistake error);
+    boolean has(PlantedBug bug);
 
     /** Errors that can be built into a sidecar, to see that they are found. */
-    enum Mistake {
+    enum PlantedBug {
         /** What a reload took away stays away until the next plan. */
         FORGETS_AT_A_RELOAD,
         /** A mass failure is believed. */

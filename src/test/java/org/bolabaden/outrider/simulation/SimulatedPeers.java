@@ -49,9 +49,7 @@ public final class SimulatedPeers implements PeerDrainSupplier {
 
     /** Whom to ask. */
     public Set<NodeName> asked() {
-        return peers.members().stream()
-                .map(peer -> peer.node())
-                .collect(java.util.stream.Collectors.toUnmodifiableSet());
+        return peers.all().stream().map(peer -> peer.node()).collect(java.util.stream.Collectors.toUnmodifiableSet());
     }
 
     /** That one answered, with what it says of itself, over the wire's own form. */

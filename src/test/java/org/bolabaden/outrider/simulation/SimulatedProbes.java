@@ -21,7 +21,9 @@ import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** The checks of a simulated sidecar, by the pace that the health tracker gives, and the eyes of its isolation guard. */
+/**
+ * The checks of a simulated sidecar, by the pace that the health tracker gives, and the eyes of its isolation guard.
+ */
 final class SimulatedProbes implements ReachabilityCheck {
     private static final long SPREAD = 20_000_000;
     private static final long TOGETHER = 50_000_000;
@@ -99,7 +101,7 @@ final class SimulatedProbes implements ReachabilityCheck {
     }
 
     @Override
-    public void ask() {
+    public void probe() {
         if (asking) {
             return;
         }
@@ -107,7 +109,7 @@ final class SimulatedProbes implements ReachabilityCheck {
         machine.later(1_000, () -> {
             board.others().forEach(id -> in(id, 0));
             for (Endpoint witness : endpoints()) {
-                machine.probe(ReachabilityTargets.asked(witness), result -> heard(witness, result));
+                machine.probe(ReachabilityTargets.asBackend(witness), result -> heard(witness, result));
             }
             machine.later(TOGETHER, () -> asking = false);
         });

@@ -49,7 +49,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.FleetRoutingPlan;
@@ -57,7 +57,7 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
+import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
@@ -87,7 +87,7 @@ public final class SimulatedSidecar {
     private final SimulatedLoop cutting;
     private final SimulatedLoop writing;
     private RenderSchedule pace;
-    private Optional<OutputUpdateLoop.Wanted> wanted = Optional.empty();
+    private Optional<OutputUpdateLoop.Input> wanted = Optional.empty();
     private Optional<PlanToApply> planned = Optional.empty();
     private List<OutputStatus> statuses = List.of();
     private long sequence;
@@ -110,7 +110,8 @@ public final class SimulatedSidecar {
                 new RegistryHistory(directory, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
-                new RegistryReloader.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
+                new RegistryReloader.Start(
+                        settings, Optional.empty(), machine.has(PlantedBug.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(
@@ -136,11 +137,11 @@ public final class SimulatedSidecar {
                         machine),
                 this::met,
                 runner,
-                !machine.has(Mistake.FORGETS_AT_A_RELOAD),
+                !machine.has(PlantedBug.FORGETS_AT_A_RELOAD),
                 outcome -> {});
         outputs = SimulatedOutputs.of(
                 settings.stateDir().resolve("outputs"),
-                machine.has(Mistake.WRITES_UNVALIDATED)
+                machine.has(PlantedBug.WRITES_UNVALIDATED)
                         ? Map.of()
                         : Map.of(ProxyKind.HAPROXY, (OutputCheck) machine::judge),
                 Map.of(ProxyKind.HAPROXY, driver.reload()),
@@ -164,10 +165,10 @@ public final class SimulatedSidecar {
         writing = new SimulatedLoop(machine, this::writeTurn);
     }
 
-    private Judgement judgement(NodeSettings settings) {
-        Judgement usual = Judgement.of(settings.healthChecks());
-        return machine.has(Mistake.IGNORES_ITS_OWN_ISOLATION)
-                ? new Judgement(usual.thresholds(), usual.cadence(), usual.flap(), false)
+    private Settings judgement(NodeSettings settings) {
+        Settings usual = Settings.of(settings.healthChecks());
+        return machine.has(PlantedBug.IGNORES_ITS_OWN_ISOLATION)
+                ? new Settings(usual.thresholds(), usual.interval(), usual.flap(), false)
                 : usual;
     }
 
@@ -211,7 +212,7 @@ public final class SimulatedSidecar {
     public void stop() {
         stopped = true;
         probes.stop();
-        if (machine.has(Mistake.STOPS_WITH_A_CHANGE)) {
+        if (machine.has(PlantedBug.STOPS_WITH_A_CHANGE)) {
             driver.bound().keySet().stream().sorted().limit(1).forEach(server -> {
                 try {
                     machine.worker().say("set server " + server + " state maint");
@@ -221,7 +222,7 @@ public final class SimulatedSidecar {
             });
         }
         outputs.close();
-        driver.applier().close();
+        driver.reconcileLoop().close();
     }
 
     private boolean adopt(ActualState actual) {
@@ -244,7 +245,7 @@ public final class SimulatedSidecar {
     }
 
     private void changed(BackendVerdictChange change) {
-        if (machine.has(Mistake.TELLS_A_SECRET)) {
+        if (machine.has(PlantedBug.TELLS_A_SECRET)) {
             machine.emit(Event.info("checked").reason(text("services.yaml")));
         }
         verdictEvents.of(change).ifPresent(event -> reports.changed(change.backend(), event));
@@ -281,7 +282,7 @@ public final class SimulatedSidecar {
                 }
             });
         });
-        apply(made.change());
+        apply(made.update());
     }
 
     private void apply(PlanToApply change) {
@@ -289,28 +290,30 @@ public final class SimulatedSidecar {
             return;
         }
         reports.planned(planned.map(PlanToApply::plan).orElse(Plan.EMPTY), change.plan());
-        OutputUpdateLoop.Wanted next = new OutputUpdateLoop.Wanted(
+        OutputUpdateLoop.Input next = new OutputUpdateLoop.Input(
                 change.running().settings(),
                 change.running().registry().version(),
                 driver.withAddresses(change.plan()),
                 change.undecided(),
                 false);
-        OutputUpdateLoop.Wanted last = wanted.orElse(null);
-        pace = pace.wanted(
+        OutputUpdateLoop.Input last = wanted.orElse(null);
+        pace = pace.submitted(
                 !next.sameConfiguration(last) || !next.samePrimaries(last), next.undecided(), machine.nanos());
         wanted = Optional.of(next);
         planned = Optional.of(change);
-        driver.applier().submit(change.plan(), change.causedAt());
+        driver.reconcileLoop().submit(change.plan(), change.causedAt());
         applying.wake();
         writing.wake();
     }
 
     private long applyTurn() {
-        if (machine.has(Mistake.FORGETS_AT_A_RELOAD) && workerSeen != 0 && !driver.asked()) {
+        if (machine.has(PlantedBug.FORGETS_AT_A_RELOAD) && workerSeen != 0 && !driver.asked()) {
             return 50_000_000;
         }
-        workerSeen =
-                driver.applier().actual().map(actual -> actual.worker().pid()).orElse(0L);
+        workerSeen = driver.reconcileLoop()
+                .actual()
+                .map(actual -> actual.worker().pid())
+                .orElse(0L);
         long wait = driver.turn();
         cutting.wake();
         return wait;
@@ -325,19 +328,19 @@ public final class SimulatedSidecar {
             return left;
         }
         pace = pace.ran(machine.nanos());
-        OutputUpdateLoop.Wanted now = wanted.get();
+        OutputUpdateLoop.Input now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
                 TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), RouterPlanner.EMPTY),
                 OutputUpdater.Mode.NORMAL);
-        driver.applier().filesWritten(now.plan().sequence());
+        driver.reconcileLoop().filesWritten(now.plan().sequence());
         applying.wake();
         return pace.due() - machine.nanos();
     }
 
     /** The files of the configuration were edited. */
     public void edited() {
-        registry.reload(machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)).ifPresent(running -> {
+        registry.reload(machine.has(PlantedBug.IGNORES_THE_SHRINK_GUARD)).ifPresent(running -> {
             board.configure(judgement(running.settings()));
             board.replace(running.registry().backends());
             verdictEvents.retain(board.snapshot().keySet());
@@ -356,7 +359,7 @@ public final class SimulatedSidecar {
             drains.add(
                     new DrainTarget.OfNode(node),
                     new DrainRequest(Optional.of("simulated"), time, forced, false),
-                    new DrainImpact.World(
+                    new DrainImpact.Input(
                             now,
                             id -> board.of(id).filter(one -> one.verdict().up()).isPresent(),
                             primaries));

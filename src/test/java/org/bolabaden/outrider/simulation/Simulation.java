@@ -3,7 +3,7 @@ package org.bolabaden.outrider.simulation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
+import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
 
 /** One schedule, from its beginning until everything was mended and has come to rest. */
 final class Simulation {
@@ -22,7 +22,7 @@ final class Simulation {
     record Result(Optional<Violation> broken, long steps, Map<Fault.Kind, Integer> happened, long millis) {}
 
     /** Runs it, with an error built in or with none. */
-    static Result run(Schedule schedule, Optional<Mistake> error) {
+    static Result run(Schedule schedule, Optional<PlantedBug> error) {
         World world = new World(schedule, error);
         try (Time time = world.time()) {
             time.runUntil(MENDED * MILLI);
@@ -47,7 +47,7 @@ final class Simulation {
     }
 
     /** The simplest schedule in which the same rule is broken. */
-    static Schedule shrunk(Schedule failing, Optional<Mistake> error) {
+    static Schedule shrunk(Schedule failing, Optional<PlantedBug> error) {
         Schedule best = failing;
         int rule = run(best, error).broken().orElseThrow().rule();
         boolean better = true;
@@ -65,7 +65,7 @@ final class Simulation {
     }
 
     /** The first of those seeds that breaks that rule. */
-    static Optional<Long> firstBreaking(int rule, Mistake error, long from, int count) {
+    static Optional<Long> firstBreaking(int rule, PlantedBug error, long from, int count) {
         return LongStream.range(from, from + count)
                 .boxed()
                 .filter(seed -> run(Schedule.of(seed).about(rule), Optional.of(error))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
+import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -62,7 +62,7 @@ class SimulationTest {
         "6, REMOVES_THE_LAST_RECORD, 1",
         "7, TELLS_A_SECRET, 1"
     })
-    void anErrorThatBreaksARuleIsFound(int rule, Mistake error, long from) {
+    void anErrorThatBreaksARuleIsFound(int rule, PlantedBug error, long from) {
         assertThat(Simulation.firstBreaking(rule, error, from, ENOUGH_TO_FIND)).isPresent();
     }
 
@@ -76,8 +76,8 @@ class SimulationTest {
 
     @Test
     void whatIsPrintedIsTheSmallestThatBreaksTheSameRule() {
-        Optional<Mistake> error = Optional.of(Mistake.TELLS_A_SECRET);
-        long seed = Simulation.firstBreaking(7, Mistake.TELLS_A_SECRET, 1, ENOUGH_TO_FIND)
+        Optional<PlantedBug> error = Optional.of(PlantedBug.TELLS_A_SECRET);
+        long seed = Simulation.firstBreaking(7, PlantedBug.TELLS_A_SECRET, 1, ENOUGH_TO_FIND)
                 .orElseThrow();
 
         Schedule small = Simulation.shrunk(Schedule.of(seed).about(7), error);

@@ -10,7 +10,7 @@ import java.util.Random;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
-import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
+import org.bolabaden.outrider.simulation.SimulatedMachine.PlantedBug;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -23,7 +23,7 @@ final class World {
     private static final int SIDECARS = 9180;
 
     private final Schedule schedule;
-    private final Optional<Mistake> error;
+    private final Optional<PlantedBug> error;
     private final Random random;
     private final Rules rules;
     private final Time time;
@@ -35,7 +35,7 @@ final class World {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Fault.Kind, Integer> happened = new EnumMap<>(Fault.Kind.class);
 
-    World(Schedule schedule, Optional<Mistake> error) {
+    World(Schedule schedule, Optional<PlantedBug> error) {
         this.schedule = schedule;
         this.error = error;
         random = new Random(schedule.seed() ^ 0x5DEECE66DL);
@@ -48,7 +48,7 @@ final class World {
                 ? Optional.of(new SimulatedSentinels(
                         schedule.seed(),
                         schedule.nodes(),
-                        error.filter(Mistake.BELIEVES_ONE_SENTINEL::equals).isPresent(),
+                        error.filter(PlantedBug.BELIEVES_ONE_SENTINEL::equals).isPresent(),
                         schedule.sentinelFaults()))
                 : Optional.empty();
         editor = new Editor(
@@ -280,7 +280,7 @@ final class World {
         return schedule;
     }
 
-    Optional<Mistake> error() {
+    Optional<PlantedBug> error() {
         return error;
     }
 

@@ -66,7 +66,7 @@ public class HotPath {
     private final Backend backend = backend(Optional.empty());
     private final Prober.Source plain = source(Optional.empty());
     private final Prober.Source expectingText = source(Optional.of("ok"));
-    private HealthTracker board;
+    private HealthTracker tracker;
     private ProbeResult passed;
 
     private static final class Entry extends DueTimePriorityQueue.Entry {}
@@ -99,42 +99,42 @@ public class HotPath {
     @Setup(Level.Trial)
     public void fill() {
         IntStream.range(0, BACKENDS).forEach(i -> queue.schedule(new Entry(), random.nextLong(INTERVAL)));
-        HealthTracker.Judgement judgement = new HealthTracker.Judgement(
+        HealthTracker.Settings judgement = new HealthTracker.Settings(
                 new RiseFallThresholds(3, 2),
                 new CheckInterval(Duration.ofMillis(250), 0.2, Optional.empty()),
                 Optional.empty(),
                 true);
-        board = new HealthTracker(
+        tracker = new HealthTracker(
                 judgement,
                 InstantSource.system(),
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
                 ReducedCheckFrequencyPolicy.CLOSE,BusyBackendProber.NONE);
-        board.replace(List.of(backend));
+        tracker.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),
                 new ProbeResult.Timings(0, 50_000, 0, 100_000, 200_000),
                 Optional.empty(),
                 Optional.of(new InetSocketAddress("127.0.0.1", 80)),
                 200);
-        board.onResult(backend, passed);
+        tracker.onResult(backend, passed);
     }
 
     /** The response's bytes to its verdict. */
     @Benchmark
     public NextProberAction answerJudged() {
-        Prober conversation = plain.begin();
-        conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
-        return conversation.received(response.rewind());
+        Prober prober = plain.begin();
+        prober.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
+        return prober.received(response.rewind());
     }
 
     /** The same, with a text to be found in the body. */
     @Benchmark
     public NextProberAction answerWithBodyJudged() {
-        Prober conversation = expectingText.begin();
-        conversation.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
-        return conversation.received(response.rewind());
+        Prober prober = expectingText.begin();
+        prober.connected(Instant.EPOCH, ProbeResultDetails.NOTHING);
+        return prober.received(response.rewind());
     }
 
     /** The request's bytes into the buffer that the system call takes. */
@@ -166,6 +166,6 @@ public class HotPath {
     /** A result of a healthy backend, to when it is due again. */
     @Benchmark
     public Duration resultJudged() {
-        return board.onResult(backend, passed);
+        return tracker.onResult(backend, passed);
     }
 }

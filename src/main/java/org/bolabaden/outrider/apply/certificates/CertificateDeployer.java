@@ -25,7 +25,7 @@ final class CertificateDeployer {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
     private static final int HTTPS = 443;
 
-    private final ProxyFileWriter files;
+    private final ProxyFileWriter writer;
     private final Optional<Path> traefikOutput;
     private final int traefikPort;
     private final Optional<Path> haproxy;
@@ -33,17 +33,17 @@ final class CertificateDeployer {
     private final Supplier<Optional<Long>> worker;
     private List<CertificateWithKey> written = List.of();
     private Deadline nextComparison = Deadline.now();
-    private Optional<Told> told = Optional.empty();
+    private Optional<Loaded> loaded = Optional.empty();
 
-    private record Told(List<CertificateWithKey> certificates, long worker) {}
+    private record Loaded(List<CertificateWithKey> certificates, long worker) {}
 
     /**
      * Creates the deployer without writing anything.
      *
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
-    CertificateDeployer(NodeSettings settings, ProxyFileWriter files, Supplier<Optional<Long>> worker) {
-        this.files = files;
+    CertificateDeployer(NodeSettings settings, ProxyFileWriter writer, Supplier<Optional<Long>> worker) {
+        this.writer = writer;
         this.traefikOutput = CertificatePaths.traefikOutput(settings);
         this.traefikPort = settings.discovery()
                 .flatMap(DiscoverySettings::edge)
@@ -59,15 +59,15 @@ final class CertificateDeployer {
         List<CertificateFault> faults = new ArrayList<>();
         if (!certificates.equals(written) || nextComparison.hasPassed()) {
             traefikOutput
-                    .flatMap(rendered -> write(
+                    .flatMap(output -> write(
                             "Traefik",
-                            CertificatePaths.traefikFileBeside(rendered),
-                            () -> files.keepForTraefik(rendered, PemBundleCodec.forProxies(certificates), traefikPort)))
+                            CertificatePaths.traefikFileBeside(output),
+                            () -> writer.keepForTraefik(output, PemBundleCodec.forProxies(certificates), traefikPort)))
                     .ifPresent(faults::add);
-            haproxy.flatMap(place -> write(
+            haproxy.flatMap(directory -> write(
                             "HAProxy",
-                            place,
-                            () -> files.keepForHaproxy(place, PemBundleCodec.forProxies(certificates))))
+                            directory,
+                            () -> writer.keepForHaproxy(directory, PemBundleCodec.forProxies(certificates))))
                     .ifPresent(faults::add);
             written = certificates;
             nextComparison = faults.isEmpty() ? Deadline.after(COMPARE_AGAIN) : Deadline.now();
@@ -77,28 +77,28 @@ final class CertificateDeployer {
     }
 
     private static Optional<CertificateFault> write(
-            String proxy, Path place, FailureReportingStateWriter.Writing writing) {
+            String proxy, Path directory, FailureReportingStateWriter.Writing writing) {
         try {
             writing.write();
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(new CertificateFault(
-                    place.toString(),
+                    directory.toString(),
                     "The certificates for " + proxy + " cannot be written",
-                    FileErrorMessages.words(failed),
-                    "Outrider's user must be able to write " + place + ", and the proxy's user to read it."));
+                    FileErrorMessages.describe(failed),
+                    "Outrider's user must be able to write " + directory + ", and the proxy's user to read it."));
         }
     }
 
     private Optional<CertificateFault> updateHaproxy(List<CertificateWithKey> certificates) {
-        Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
-        if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
+        Optional<Loaded> now = worker.get().map(pid -> new Loaded(certificates, pid));
+        if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(loaded)) {
             return Optional.empty();
         }
         try {
-            told = Optional.empty();
+            loaded = Optional.empty();
             new HaproxyCertificateUpdater(socket.get(), haproxy.get()).follow(certificates);
-            told = now;
+            loaded = now;
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(new CertificateFault(

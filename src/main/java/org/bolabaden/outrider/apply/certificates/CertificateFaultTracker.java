@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.FaultTracker;
 public final class CertificateFaultTracker implements DiagnosticsProvider {
     private final EventSink events;
     private final FaultTracker<String> subjects = new FaultTracker<>();
-    private volatile List<CertificateFault> present = List.of();
+    private volatile List<CertificateFault> current = List.of();
 
     public CertificateFaultTracker(EventSink events) {
         this.events = events;
@@ -24,27 +24,27 @@ public final class CertificateFaultTracker implements DiagnosticsProvider {
 
     /** Replaces the list of current faults, and emits events for those that began or ended. */
     public void set(List<CertificateFault> now) {
-        present = List.copyOf(now);
+        current = List.copyOf(now);
         FaultTracker.Changes<String> changes =
                 subjects.update(now.stream().map(CertificateFault::subject).toList());
         now.stream()
                 .filter(fault -> changes.begun().contains(fault.subject()))
                 .forEach(begun -> events.emit(Event.warn("certificate_trouble")
-                        .reason(begun.subject() + ": " + begun.why() + ". " + begun.next())));
+                        .reason(begun.subject() + ": " + begun.why() + ". " + begun.remedy())));
         changes.ended()
                 .forEach(subject -> events.emit(Event.info("certificate_trouble_ended")
                         .reason(subject + ": the certificate problem is resolved")));
     }
 
-    public List<CertificateFault> present() {
-        return present;
+    public List<CertificateFault> current() {
+        return current;
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        return present.stream()
-                .map(one -> Cause.ofConfiguration(
-                        CauseKind.CERTIFICATE, one.subject(), one.title(), one.why(), one.next(), now))
+        return current.stream()
+                .map(fault -> Cause.ofConfiguration(
+                        CauseKind.CERTIFICATE, fault.subject(), fault.title(), fault.why(), fault.remedy(), now))
                 .toList();
     }
 }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
  * a half-written pair of certificate and key is not reported as a fault. The class is not thread-safe.
  */
 final class CertificateImportReader {
-    private static final int MAX = 1024 * 1024;
+    private static final int MAX_FILE_BYTES = 1024 * 1024;
     private static final Duration SAME_RUN = Duration.ofMinutes(1);
 
     private final Path directory;
@@ -49,24 +49,25 @@ final class CertificateImportReader {
     }
 
     /** Scans the directory and returns its certificates, except those that are not valid yet. */
-    List<CertificateWithKey> look(Instant now) {
-        ImportDirectoryListing files = ImportDirectoryListing.in(directory);
-        if (seen.map(ImportDirectoryListing::expected).equals(Optional.of(files.expected()))
-                && !read.equals(Optional.of(files))) {
-            read(files, now);
-            read = Optional.of(files);
+    List<CertificateWithKey> scan(Instant now) {
+        ImportDirectoryListing listing = ImportDirectoryListing.in(directory);
+        if (seen.map(ImportDirectoryListing::expected).equals(Optional.of(listing.expected()))
+                && !read.equals(Optional.of(listing))) {
+            read(listing, now);
+            read = Optional.of(listing);
         }
-        seen = Optional.of(files);
+        seen = Optional.of(listing);
         early = found.entrySet().stream()
-                .filter(one -> one.getKey().facts().notBefore().isAfter(now.plus(CertificateRanking.CLOCK_SLACK)))
-                .map(one -> new CertificateFault(
-                        one.getValue().toString(),
-                        one.getValue() + " is not imported yet",
-                        "its validity begins at " + one.getKey().facts().notBefore(),
+                .filter(entry ->
+                        entry.getKey().metadata().notBefore().isAfter(now.plus(CertificateRanking.CLOCK_SLACK)))
+                .map(entry -> new CertificateFault(
+                        entry.getValue().toString(),
+                        entry.getValue() + " is not imported yet",
+                        "its validity begins at " + entry.getKey().metadata().notBefore(),
                         "Outrider imports it then. If that time has passed, set this machine's clock."))
                 .toList();
         return found.keySet().stream()
-                .filter(one -> !one.facts().notBefore().isAfter(now))
+                .filter(certificate -> !certificate.metadata().notBefore().isAfter(now))
                 .toList();
     }
 
@@ -79,30 +80,30 @@ final class CertificateImportReader {
         return Stream.concat(faults.stream(), early.stream()).toList();
     }
 
-    private void read(ImportDirectoryListing files, Instant now) {
+    private void read(ImportDirectoryListing listing, Instant now) {
         Map<Path, ParsedPem> texts = new TreeMap<>();
-        Map<Path, String> refused = new TreeMap<>(files.unreadable());
-        for (Path file : files.stamps().keySet()) {
+        Map<Path, String> refused = new TreeMap<>(listing.unreadable());
+        for (Path file : listing.stamps().keySet()) {
             try {
                 text(file).ifPresent(pem -> texts.put(file, pem));
             } catch (IOException failed) {
-                refused.put(file, FileErrorMessages.words(failed));
+                refused.put(file, FileErrorMessages.describe(failed));
             } catch (UnusableCertificateException unusable) {
                 refused.put(file, String.valueOf(unusable.getMessage()));
             }
         }
-        CertificateKeyMatcher pairs = new CertificateKeyMatcher(texts, origin, now);
+        CertificateKeyMatcher matcher = new CertificateKeyMatcher(texts, origin, now);
         found = new LinkedHashMap<>();
-        pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
+        matcher.found().forEach(certificate -> found.put(certificate, matcher.fileOf(certificate)));
         refused.keySet().removeIf(this::isUnpacked);
-        refused.putAll(pairs.refused());
-        IncompleteImportFinder gaps = new IncompleteImportFinder(directory, texts, pairs);
-        gaps.lonelyKeys(refused.keySet())
+        refused.putAll(matcher.refused());
+        IncompleteImportFinder finder = new IncompleteImportFinder(directory, texts, matcher);
+        finder.unpairedKeys(refused.keySet())
                 .forEach(file ->
                         refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));
         faults = Stream.concat(
                         refused.entrySet().stream().map(file -> notImported(file.getKey(), file.getValue())),
-                        gaps.withoutChain(this::hasKnownRoot, now).stream())
+                        finder.withoutChain(this::hasKnownRoot, now).stream())
                 .toList();
     }
 
@@ -152,7 +153,7 @@ final class CertificateImportReader {
     /** A file that cannot be read counts as empty, unless its name says that Outrider needs its content. */
     private static byte[] content(Path file) throws IOException {
         try {
-            return RegularFileReader.bytes(file, MAX);
+            return RegularFileReader.bytes(file, MAX_FILE_BYTES);
         } catch (IOException unreadable) {
             if (CertificateFileParser.isExpected(file) && !CertificateFileParser.isPacked(file)) {
                 throw unreadable;

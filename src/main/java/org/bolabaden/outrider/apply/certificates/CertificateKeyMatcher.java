@@ -49,7 +49,7 @@ final class CertificateKeyMatcher {
         this.origin = origin;
         Set<X509Certificate> seen = new HashSet<>();
         files.forEach((file, pem) -> pem.certificates().stream()
-                .filter(one -> isLeaf(one) && seen.add(one))
+                .filter(certificate -> isLeaf(certificate) && seen.add(certificate))
                 .forEach(leaf -> pair(file, leaf, now)));
     }
 
@@ -58,8 +58,8 @@ final class CertificateKeyMatcher {
     }
 
     /** Returns the file in which one of {@link #found} stands. */
-    Path fileOf(CertificateWithKey one) {
-        return Objects.requireNonNull(found.get(one));
+    Path fileOf(CertificateWithKey certificate) {
+        return Objects.requireNonNull(found.get(certificate));
     }
 
     boolean hasPaired(PrivateKey key) {
@@ -75,27 +75,27 @@ final class CertificateKeyMatcher {
      * Returns whether the certificate is a server's. {@code openssl req -x509} marks a server's certificate as a CA, so
      * having host names counts too, also in the common name alone.
      */
-    private static boolean isLeaf(X509Certificate one) {
-        return (one.getBasicConstraints() < 0 && !isOldRoot(one))
-                || CertificateNames.in(one).isPresent()
-                || (one.getKeyUsage() == null
+    private static boolean isLeaf(X509Certificate certificate) {
+        return (certificate.getBasicConstraints() < 0 && !isOldRoot(certificate))
+                || CertificateNames.in(certificate).isPresent()
+                || (certificate.getKeyUsage() == null
                         && HOST_AS_NAME
-                                .matcher(one.getSubjectX500Principal().getName())
+                                .matcher(certificate.getSubjectX500Principal().getName())
                                 .find());
     }
 
     /**
      * Returns true for a root of X.509 version 1, which cannot say that it is one. Some vendors' bundles end with one.
      */
-    private static boolean isOldRoot(X509Certificate one) {
-        return one.getVersion() == 1 && CertificateValidator.isRoot(one);
+    private static boolean isOldRoot(X509Certificate certificate) {
+        return certificate.getVersion() == 1 && CertificateValidator.isRoot(certificate);
     }
 
     private void pair(Path file, X509Certificate leaf, Instant now) {
         try {
             PrivateKey key = nearestFirst(file)
                     .flatMap(other -> other.getValue().keys().stream())
-                    .filter(one -> CertificateValidator.isPair(leaf.getPublicKey(), one))
+                    .filter(candidate -> CertificateValidator.isPair(leaf.getPublicKey(), candidate))
                     .findFirst()
                     .orElseThrow(
                             () -> new UnusableCertificateException(
@@ -121,13 +121,15 @@ final class CertificateKeyMatcher {
             Optional<X509Certificate> issuer = nearestFirst(file)
                     .filter(other -> searched.test(other.getKey()))
                     .flatMap(other -> other.getValue().certificates().stream())
-                    .filter(one -> one.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
-                    .filter(one -> one.getNotAfter()
+                    .filter(certificate -> certificate.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
+                    .filter(certificate -> certificate
+                            .getNotAfter()
                             .toInstant()
                             .isAfter(leaf.getNotBefore().toInstant()))
-                    .filter(one -> !chain.contains(one) && CertificateValidator.isSignedBy(last, one))
+                    .filter(certificate ->
+                            !chain.contains(certificate) && CertificateValidator.isSignedBy(last, certificate))
                     .findFirst()
-                    .filter(one -> !CertificateValidator.isRoot(one));
+                    .filter(certificate -> !CertificateValidator.isRoot(certificate));
             if (issuer.isEmpty()) {
                 break;
             }

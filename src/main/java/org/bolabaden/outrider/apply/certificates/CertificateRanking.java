@@ -32,7 +32,7 @@ public final class CertificateRanking {
 
     /** Returns a comparator by which the better certificate is the greater one. */
     public static Comparator<CertificateMetadata> at(Instant now) {
-        return Comparator.comparing((CertificateMetadata one) -> validity(one, now))
+        return Comparator.comparing((CertificateMetadata certificate) -> validity(certificate, now))
                 .thenComparing(CertificateMetadata::notBefore)
                 .thenComparing(CertificateMetadata::fingerprint)
                 .thenComparing(CertificateMetadata::issuers);
@@ -42,7 +42,7 @@ public final class CertificateRanking {
     public static SortedMap<CertificateNames, CertificateMetadata> of(
             Collection<CertificateMetadata> all, Instant now) {
         SortedMap<CertificateNames, CertificateMetadata> winners = new TreeMap<>();
-        all.forEach(one -> winners.merge(one.names(), one, BinaryOperator.maxBy(at(now))));
+        all.forEach(certificate -> winners.merge(certificate.names(), certificate, BinaryOperator.maxBy(at(now))));
         return winners;
     }
 

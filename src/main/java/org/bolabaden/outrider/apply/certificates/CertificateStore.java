@@ -49,30 +49,30 @@ final class CertificateStore {
         boolean whole = Files.isDirectory(directory) && load(directory, now);
         unsaved.clear();
         if (!whole) {
-            delivered.forEach(place -> load(place, now));
+            delivered.forEach(path -> load(path, now));
         }
         save();
     }
 
     /** Returns whether all of that file or directory could be read. */
-    private boolean load(Path place, Instant now) {
+    private boolean load(Path path, Instant now) {
         try {
             boolean whole = true;
-            if (Files.isDirectory(place)) {
-                for (Path file : DirectoryListing.of(place)) {
+            if (Files.isDirectory(path)) {
+                for (Path file : DirectoryListing.of(path)) {
                     whole &= !file.toString().endsWith(".pem") || load(file, now);
                 }
-            } else if (Files.exists(place)) {
+            } else if (Files.exists(path)) {
                 List<CertificateWithKey> found =
-                        PemBundleCodec.read(Files.readString(place, StandardCharsets.ISO_8859_1));
-                found.forEach(one -> put(one, now));
+                        PemBundleCodec.read(Files.readString(path, StandardCharsets.ISO_8859_1));
+                found.forEach(certificate -> put(certificate, now));
                 whole = !found.isEmpty();
             }
             return whole;
         } catch (IOException failed) {
-            unreadable(place, FileErrorMessages.words(failed));
+            unreadable(path, FileErrorMessages.describe(failed));
         } catch (UnusableCertificateException damaged) {
-            unreadable(place, String.valueOf(damaged.getMessage()));
+            unreadable(path, String.valueOf(damaged.getMessage()));
         }
         return false;
     }
@@ -87,16 +87,16 @@ final class CertificateStore {
         return all;
     }
 
-    List<CertificateMetadata> facts() {
-        return all.stream().map(CertificateWithKey::facts).toList();
+    List<CertificateMetadata> metadata() {
+        return all.stream().map(CertificateWithKey::metadata).toList();
     }
 
     /** Returns whether the offered certificate would be accepted: it is for new names, or better than the one held. */
-    synchronized boolean wants(CertificateMetadata offered, Instant now) {
+    synchronized boolean wouldAccept(CertificateMetadata offered, Instant now) {
         CertificateWithKey present = held.get(offered.names());
         return present == null
                 ? held.size() < NodeCertificateInventory.MAX_HELD
-                : CertificateRanking.at(now).compare(offered, present.facts()) > 0;
+                : CertificateRanking.at(now).compare(offered, present.metadata()) > 0;
     }
 
     /** Takes the certificate if it beats the one that is held, and returns whether it did. */
@@ -105,25 +105,25 @@ final class CertificateStore {
             return false;
         }
         save();
-        CertificateMetadata facts = certificate.facts();
+        CertificateMetadata metadata = certificate.metadata();
         events.emit(Event.info("certificate_taken")
-                .reason(facts.names() + ": valid until " + facts.notAfter() + ", " + facts.origin()));
+                .reason(metadata.names() + ": valid until " + metadata.notAfter() + ", " + metadata.origin()));
         return true;
     }
 
     private synchronized boolean put(CertificateWithKey certificate, Instant now) {
-        boolean desired = wants(certificate.facts(), now);
-        if (desired) {
-            held.put(certificate.facts().names(), certificate);
-            unsaved.add(certificate.facts().names());
+        boolean accepted = wouldAccept(certificate.metadata(), now);
+        if (accepted) {
+            held.put(certificate.metadata().names(), certificate);
+            unsaved.add(certificate.metadata().names());
             all = List.copyOf(held.values());
         }
-        return desired;
+        return accepted;
     }
 
     /** Drops all certificates that the predicate does not keep, and retries writes that have failed. */
     synchronized void retain(Predicate<CertificateMetadata> kept) {
-        facts().stream().filter(kept.negate()).forEach(gone -> {
+        metadata().stream().filter(kept.negate()).forEach(gone -> {
             held.remove(gone.names());
             unsaved.add(gone.names());
             all = List.copyOf(held.values());

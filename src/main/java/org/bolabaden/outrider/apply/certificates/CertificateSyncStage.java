@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * thread.
  */
 public final class CertificateSyncStage implements Stage, FleetCertificateRepository, DiagnosticsProvider {
-    private final CertificateSyncWorker.Surroundings context;
+    private final CertificateSyncWorker.Context context;
     private final Runnable reportListener;
     private final Runnable orderer;
     private volatile Optional<Running> running = Optional.empty();
@@ -38,7 +38,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
     private volatile String orders = NodeCertificateInventory.NO_ORDERS;
     private Optional<NodeSettings> settings = Optional.empty();
 
-    private record Running(CertificateStore store, CertificateSyncWorker keeper) {}
+    private record Running(CertificateStore store, CertificateSyncWorker worker) {}
 
     /**
      * Creates the stage, which does nothing until it is configured.
@@ -57,7 +57,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
             InstantSource clock) {
         this.reportListener = reportListener;
         this.orderer = orderer;
-        this.context = new CertificateSyncWorker.Surroundings(
+        this.context = new CertificateSyncWorker.Context(
                 peers,
                 files,
                 () -> registry.map(TlsHostNames::of).orElse(Set.of()),
@@ -71,66 +71,67 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
     @Override
     public void configure(Configuration configuration) {
         registry = Optional.of(configuration.registry());
-        NodeSettings now = configuration.settings();
-        if (settings.filter(now::equals).isPresent()) {
+        NodeSettings next = configuration.settings();
+        if (settings.filter(next::equals).isPresent()) {
             return;
         }
-        settings = Optional.of(now);
+        settings = Optional.of(next);
         close();
-        if (now.certificates().isEmpty()) {
+        if (next.certificates().isEmpty()) {
             running = Optional.empty();
-            context.faults().set(removeTraefikFile(now));
+            context.faults().set(removeTraefikFile(next));
             return;
         }
-        CertificateStore store = running.map(Running::store).orElseGet(() -> load(now));
-        running = Optional.of(new Running(store, new CertificateSyncWorker(now, store, context)));
+        CertificateStore store = running.map(Running::store).orElseGet(() -> load(next));
+        running = Optional.of(new Running(store, new CertificateSyncWorker(next, store, context)));
     }
 
-    private CertificateStore load(NodeSettings now) {
-        List<Path> delivered = Stream.of(CertificatePaths.traefikFile(now), CertificatePaths.haproxyDirectory(now))
+    private CertificateStore load(NodeSettings next) {
+        List<Path> delivered = Stream.of(CertificatePaths.traefikFile(next), CertificatePaths.haproxyDirectory(next))
                 .flatMap(Optional::stream)
                 .toList();
         return new CertificateStore(
-                now.stateDir(), delivered, context.events(), context.clock().instant());
+                next.stateDir(), delivered, context.events(), context.clock().instant());
     }
 
     /**
      * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
      * after it has expired.
      */
-    private List<CertificateFault> removeTraefikFile(NodeSettings now) {
-        Optional<Path> rendered = CertificatePaths.traefikOutput(now)
+    private List<CertificateFault> removeTraefikFile(NodeSettings next) {
+        Optional<Path> traefikOutput = CertificatePaths.traefikOutput(next)
                 .filter(output -> Files.exists(CertificatePaths.traefikFileBeside(output)));
         try {
-            if (rendered.isPresent()) {
-                context.files().removeForTraefik(rendered.get());
+            if (traefikOutput.isPresent()) {
+                context.files().removeForTraefik(traefikOutput.get());
             }
             return List.of();
         } catch (IOException failed) {
             return List.of(new CertificateFault(
                     CertificatePaths.TRAEFIK_FILE,
                     "Traefik still has Outrider's certificates, which Outrider no longer renews",
-                    FileErrorMessages.words(failed),
+                    FileErrorMessages.describe(failed),
                     "Remove the file."));
         }
     }
 
     /** Returns this node's report for its peers, or empty if {@code certificates:} is not set. */
     public Optional<NodeCertificateInventory> report() {
-        return running.map(now -> new NodeCertificateInventory(now.store().facts(), orders));
+        return running.map(
+                current -> new NodeCertificateInventory(current.store().metadata(), orders));
     }
 
     /** Returns the certificate with this fingerprint, including its private key. The caller must seal it. */
     public Optional<String> textForPeer(String fingerprint) {
         return held().stream()
-                .filter(one -> one.facts().fingerprint().equals(fingerprint))
+                .filter(certificate -> certificate.metadata().fingerprint().equals(fingerprint))
                 .findFirst()
                 .map(PemBundleCodec::write);
     }
 
     /** Called when a peer's report or reachability has changed. It never blocks. */
-    public void heard() {
-        running.ifPresent(now -> now.keeper().wake());
+    public void peersChanged() {
+        running.ifPresent(current -> current.worker().wake());
         orderer.run();
     }
 
@@ -141,7 +142,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
 
     @Override
     public List<CertificateWithKey> held() {
-        return running.map(now -> now.store().all()).orElse(List.of());
+        return running.map(current -> current.store().all()).orElse(List.of());
     }
 
     @Override
@@ -151,9 +152,9 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
 
     @Override
     public boolean add(CertificateWithKey certificate) {
-        running.ifPresent(now -> {
-            now.store().take(certificate, context.clock().instant());
-            now.keeper().wake();
+        running.ifPresent(current -> {
+            current.store().take(certificate, context.clock().instant());
+            current.worker().wake();
         });
         return held().contains(certificate);
     }
@@ -167,7 +168,7 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
     }
 
     public List<CertificateFault> faults() {
-        return context.faults().present();
+        return context.faults().current();
     }
 
     @Override
@@ -177,11 +178,11 @@ public final class CertificateSyncStage implements Stage, FleetCertificateReposi
 
     @Override
     public Stream<ThreadHeartbeat> heartbeats() {
-        return running.stream().map(now -> now.keeper().heartbeat());
+        return running.stream().map(current -> current.worker().heartbeat());
     }
 
     @Override
     public void close() {
-        running.ifPresent(now -> now.keeper().close());
+        running.ifPresent(current -> current.worker().close());
     }
 }

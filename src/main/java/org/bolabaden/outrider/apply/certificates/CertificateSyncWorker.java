@@ -23,16 +23,17 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 /** The thread that imports, fetches and delivers certificates, for one set of settings. */
 final class CertificateSyncWorker implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final Duration UNTIL_FILES_REST = Duration.ofMillis(500);
-    // The thread counts as stuck if one iteration takes longer. An iteration may fetch a thousand certificates from a peer, at
+    private static final Duration UNTIL_FILES_SETTLE = Duration.ofMillis(500);
+    // The thread counts as stuck if one iteration takes longer. An iteration may fetch a thousand certificates from a
+    // peer, at
     // up to three seconds each.
-    private static final Duration MAX_TURN = Duration.ofHours(1);
+    private static final Duration MAX_ITERATION = Duration.ofHours(1);
 
-    private final Surroundings context;
+    private final Context context;
     private final CertificateStore store;
     private final Optional<CertificateImportReader> imports;
-    private final PeerCertificateFetcher fetches;
-    private final CertificateDeployer delivery;
+    private final PeerCertificateFetcher fetcher;
+    private final CertificateDeployer deployer;
     private final PeriodicWorker worker;
     private List<CertificateMetadata> announced = List.of();
 
@@ -43,7 +44,7 @@ final class CertificateSyncWorker implements AutoCloseable {
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
      * @param changed is called after the proxies were given other certificates
      */
-    record Surroundings(
+    record Context(
             PeerCertificateSource peers,
             ProxyFileWriter files,
             Supplier<Set<String>> hosts,
@@ -54,21 +55,21 @@ final class CertificateSyncWorker implements AutoCloseable {
             InstantSource clock) {}
 
     /** Creates the worker and starts its thread. */
-    CertificateSyncWorker(NodeSettings settings, CertificateStore store, Surroundings context) {
+    CertificateSyncWorker(NodeSettings settings, CertificateStore store, Context context) {
         this.context = context;
         this.store = store;
         this.imports = settings.certificates()
                 .flatMap(CertificateSettings::importDir)
                 .map(directory -> new CertificateImportReader(directory, settings.node(), settings.caFilesOfSites()));
-        this.fetches = new PeerCertificateFetcher(context.peers(), store);
-        this.delivery = new CertificateDeployer(settings, context.files(), context.haproxyWorker());
+        this.fetcher = new PeerCertificateFetcher(context.peers(), store);
+        this.deployer = new CertificateDeployer(settings, context.files(), context.haproxyWorker());
         // Report only the exception's class and location, because a library's message could quote a key.
         this.worker = new PeriodicWorker(
                 "certificates",
-                MAX_TURN,
+                MAX_ITERATION,
                 PAUSE,
                 PAUSE,
-                this::turn,
+                this::iterate,
                 bug -> context.events()
                         .emit(Event.error("certificates_fault")
                                 .reason(bug.getClass().getName() + " at "
@@ -78,31 +79,31 @@ final class CertificateSyncWorker implements AutoCloseable {
         worker.start();
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         Instant now = context.clock().instant();
         Predicate<CertificateMetadata> worthKeeping =
-                one -> CertificateRetentionPolicy.isWorthKeeping(one, context.hosts(), now);
-        imports.ifPresent(directory -> directory.look(now).stream()
-                .filter(one -> worthKeeping.test(one.facts()))
-                .forEach(one -> store.take(one, now)));
-        fetches.fetch(worthKeeping, now);
+                certificate -> CertificateRetentionPolicy.isWorthKeeping(certificate, context.hosts(), now);
+        imports.ifPresent(reader -> reader.scan(now).stream()
+                .filter(certificate -> worthKeeping.test(certificate.metadata()))
+                .forEach(certificate -> store.take(certificate, now)));
+        fetcher.fetch(worthKeeping, now);
         store.retain(worthKeeping);
         List<CertificateFault> faults = new ArrayList<>(deliver(now));
-        faults.addAll(fetches.faults());
-        imports.ifPresent(directory -> faults.addAll(directory.faults()));
+        faults.addAll(fetcher.faults());
+        imports.ifPresent(reader -> faults.addAll(reader.faults()));
         context.faults().set(faults);
-        return imports.filter(CertificateImportReader::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
+        return imports.filter(CertificateImportReader::isChanging).isPresent() ? UNTIL_FILES_SETTLE : PAUSE;
     }
 
     private List<CertificateFault> deliver(Instant now) {
         List<CertificateWithKey> all = store.all();
-        List<CertificateMetadata> facts =
-                all.stream().map(CertificateWithKey::facts).toList();
-        List<CertificateFault> faults = delivery.deliver(all.stream()
-                .filter(one -> CertificateRetentionPolicy.isServed(one.facts(), facts, now))
+        List<CertificateMetadata> metadata =
+                all.stream().map(CertificateWithKey::metadata).toList();
+        List<CertificateFault> faults = deployer.deliver(all.stream()
+                .filter(certificate -> CertificateRetentionPolicy.isServed(certificate.metadata(), metadata, now))
                 .toList());
-        if (!facts.equals(announced)) {
-            announced = facts;
+        if (!metadata.equals(announced)) {
+            announced = metadata;
             context.changed().run();
         }
         return faults;

@@ -41,14 +41,15 @@ final class CertificateValidator {
         }
     }
 
-    private static void requireStrong(X509Certificate one) throws UnusableCertificateException {
-        if (one.getPublicKey() instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
+    private static void requireStrong(X509Certificate certificate) throws UnusableCertificateException {
+        if (certificate.getPublicKey() instanceof RSAPublicKey rsa
+                && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
             throw new UnusableCertificateException("an RSA key of the chain has "
                     + rsa.getModulus().bitLength() + " bits; issue it with " + MIN_RSA_BITS + " or more");
         }
-        if (!isRoot(one) && one.getSigAlgName().matches("(MD[25]|SHA1)with.*")) {
-            throw new UnusableCertificateException(
-                    "a certificate of the chain is signed with " + one.getSigAlgName() + "; issue it with SHA-256");
+        if (!isRoot(certificate) && certificate.getSigAlgName().matches("(MD[25]|SHA1)with.*")) {
+            throw new UnusableCertificateException("a certificate of the chain is signed with "
+                    + certificate.getSigAlgName() + "; issue it with SHA-256");
         }
     }
 
@@ -61,8 +62,8 @@ final class CertificateValidator {
         }
     }
 
-    static boolean isRoot(X509Certificate one) {
-        return one.getSubjectX500Principal().equals(one.getIssuerX500Principal());
+    static boolean isRoot(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
     }
 
     static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {

@@ -18,13 +18,14 @@ import org.bolabaden.outrider.support.tls.PemFiles;
  */
 public final class CertificateWithKey {
 
-    private final CertificateMetadata facts;
+    private final CertificateMetadata metadata;
     private final List<X509Certificate> chain;
     private final String chainPem;
     private final String keyPem;
 
-    private CertificateWithKey(CertificateMetadata facts, List<X509Certificate> chain, String chainPem, String keyPem) {
-        this.facts = facts;
+    private CertificateWithKey(
+            CertificateMetadata metadata, List<X509Certificate> chain, String chainPem, String keyPem) {
+        this.metadata = metadata;
         this.chain = List.copyOf(chain);
         this.chainPem = chainPem;
         this.keyPem = keyPem;
@@ -45,10 +46,10 @@ public final class CertificateWithKey {
         CertificateValidator.requireServable(chain, key);
         try {
             StringBuilder text = new StringBuilder();
-            for (X509Certificate one : chain) {
-                text.append(PemFiles.block("CERTIFICATE", one.getEncoded()));
+            for (X509Certificate certificate : chain) {
+                text.append(PemFiles.block("CERTIFICATE", certificate.getEncoded()));
             }
-            CertificateMetadata facts = new CertificateMetadata(
+            CertificateMetadata metadata = new CertificateMetadata(
                     names,
                     leaf.getNotBefore().toInstant(),
                     leaf.getNotAfter().toInstant(),
@@ -56,14 +57,14 @@ public final class CertificateWithKey {
                     origin,
                     chain.size() - 1);
             return new CertificateWithKey(
-                    facts, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
+                    metadata, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
         } catch (CertificateEncodingException broken) {
             throw new UnusableCertificateException("the certificate is damaged: it cannot be encoded as DER");
         }
     }
 
-    public CertificateMetadata facts() {
-        return facts;
+    public CertificateMetadata metadata() {
+        return metadata;
     }
 
     /** The server's certificate, then each issuer. */
@@ -82,16 +83,18 @@ public final class CertificateWithKey {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof CertificateWithKey that && facts.equals(that.facts) && chainPem.equals(that.chainPem);
+        return other instanceof CertificateWithKey that
+                && metadata.equals(that.metadata)
+                && chainPem.equals(that.chainPem);
     }
 
     @Override
     public int hashCode() {
-        return facts.hashCode();
+        return metadata.hashCode();
     }
 
     @Override
     public String toString() {
-        return "the certificate for " + facts.names();
+        return "the certificate for " + metadata.names();
     }
 }

@@ -41,14 +41,14 @@ final class HaproxyCertificateUpdater {
         String ours = directory.resolve(HaproxyCertificateDirectory.PREFIX).toString();
         for (String line : loaded) {
             if (line.startsWith("*" + ours)) {
-                socket.say("abort ssl cert " + word(line.substring(1)));
+                socket.request("abort ssl cert " + word(line.substring(1)));
             }
         }
         Set<String> unwanted = new TreeSet<>(loaded);
         unwanted.removeIf(file -> !file.startsWith(ours));
         for (CertificateWithKey certificate : certificates) {
             String file = directory
-                    .resolve(PemBundleCodec.fileName(certificate.facts().names()))
+                    .resolve(PemBundleCodec.fileName(certificate.metadata().names()))
                     .toString();
             unwanted.remove(file);
             put(certificate, word(file), loaded.contains(file), bound.contains(file));
@@ -84,23 +84,23 @@ final class HaproxyCertificateUpdater {
                     && shown.stream()
                                     .filter(line -> line.startsWith("Chain Subject:"))
                                     .count()
-                            == certificate.facts().issuers();
+                            == certificate.metadata().issuers();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java has SHA-1", impossible);
         }
     }
 
     private void expect(String success, String command) throws IOException {
-        String response = socket.say(command);
+        String response = socket.request(command);
         if (!response.contains(success)) {
-            String said = command.contains("\n") ? BASE64.matcher(response).replaceAll("…") : response;
-            throw new IOException("HAProxy answered '" + said.strip() + "' to '"
+            String shown = command.contains("\n") ? BASE64.matcher(response).replaceAll("…") : response;
+            throw new IOException("HAProxy answered '" + shown.strip() + "' to '"
                     + command.lines().findFirst().orElse("") + "'");
         }
     }
 
     private List<String> lines(String request) throws IOException {
-        String response = socket.say(request);
+        String response = socket.request(request);
         if (response.startsWith("Permission denied") || response.startsWith("Unknown command")) {
             throw new IOException("HAProxy refuses '" + request + "' on " + socket);
         }

@@ -21,11 +21,11 @@ import org.bolabaden.outrider.support.files.FileErrorMessages;
  * @param unreadable why each of these paths cannot be listed or read
  */
 record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) {
-    private static final int DEEPEST = 4;
+    private static final int MAX_DEPTH = 4;
     private static final int MAX_ENTRIES = 10_000;
 
     // Hidden files, logs, and the copies that editors and careful users leave are not read.
-    private static final Pattern SET_ASIDE =
+    private static final Pattern IGNORED =
             Pattern.compile("(?is)\\..*|.*(~|\\.(bak|backup|old|orig|disabled|tmp|next|swp|log))");
     // These directories are skipped: lego and certbot keep account keys and earlier certificates in them.
     private static final Set<String> SKIPPED = Set.of("accounts", "archive", "archives", "csr", ".git");
@@ -44,7 +44,7 @@ record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> u
                 all.unreadable.put(directory, "it holds more than " + MAX_ENTRIES + " files");
                 break;
             }
-            boolean deeper = next.getNameCount() - directory.getNameCount() < DEEPEST;
+            boolean deeper = next.getNameCount() - directory.getNameCount() < MAX_DEPTH;
             for (Path child : children) {
                 String name = String.valueOf(child.getFileName());
                 if (!Files.isDirectory(child)) {
@@ -77,7 +77,7 @@ record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> u
                 .anyMatch(file -> Files.isDirectory(file)
                         || (CertificateFileParser.isExpected(file)
                                 && !file.toString().endsWith(".key")))) {
-            unreadable.put(directory, "it is nested more than " + DEEPEST + " directories deep; move it up");
+            unreadable.put(directory, "it is nested more than " + MAX_DEPTH + " directories deep; move it up");
         }
     }
 
@@ -85,20 +85,20 @@ record ImportDirectoryListing(SortedMap<Path, Stamp> stamps, Map<Path, String> u
         try {
             return DirectoryListing.of(directory);
         } catch (IOException failed) {
-            unreadable.put(directory, FileErrorMessages.words(failed));
+            unreadable.put(directory, FileErrorMessages.describe(failed));
             return List.of();
         }
     }
 
     private void stamp(Path file, String name) {
         try {
-            if (!SET_ASIDE.matcher(name).matches()) {
+            if (!IGNORED.matcher(name).matches()) {
                 stamps.put(file, new Stamp(Files.readAttributes(file, "unix:ino,size,ctime,mode")));
             }
         } catch (IOException failed) {
             if (CertificateFileParser.isExpected(file)) {
                 unreadable.put(
-                        file, FileErrorMessages.words(failed) + " (if this is a symbolic link, check its target)");
+                        file, FileErrorMessages.describe(failed) + " (if this is a symbolic link, check its target)");
             }
         }
     }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * Finds what is missing among the readable files of {@code import_dir}: a certificate's chain, or a key's certificate.
  * Pure.
  */
-record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateKeyMatcher pairs) {
+record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateKeyMatcher matcher) {
     private static final int MAX_NAME = 120;
 
     /**
@@ -26,25 +26,26 @@ record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateK
      * @param hasKnownRoot tells whether clients are known to trust the certificate's issuer itself
      */
     List<CertificateFault> withoutChain(Predicate<X509Certificate> hasKnownRoot, Instant now) {
-        return pairs.found().stream()
-                .filter(one -> one.chain().size() == 1 && !one.facts().isExpired(now))
-                .filter(one -> !isSignedByRootHere(one.chain().getFirst())
-                        && !hasKnownRoot.test(one.chain().getFirst()))
+        return matcher.found().stream()
+                .filter(certificate -> certificate.chain().size() == 1
+                        && !certificate.metadata().isExpired(now))
+                .filter(certificate -> !isSignedByRootHere(certificate.chain().getFirst())
+                        && !hasKnownRoot.test(certificate.chain().getFirst()))
                 .map(this::lacksIssuer)
                 .toList();
     }
 
     private boolean isSignedByRootHere(X509Certificate leaf) {
         return certificates()
-                .filter(one -> CertificateValidator.isRoot(one)
-                        && one.getSubjectX500Principal().equals(leaf.getIssuerX500Principal()))
+                .filter(certificate -> CertificateValidator.isRoot(certificate)
+                        && certificate.getSubjectX500Principal().equals(leaf.getIssuerX500Principal()))
                 .anyMatch(root -> CertificateValidator.isSignedBy(leaf, root));
     }
 
-    private CertificateFault lacksIssuer(CertificateWithKey one) {
-        Path file = pairs.fileOf(one);
+    private CertificateFault lacksIssuer(CertificateWithKey certificate) {
+        Path file = matcher.fileOf(certificate);
         String issuer = PrintableText.line(
-                one.chain().getFirst().getIssuerX500Principal().getName(), MAX_NAME);
+                certificate.chain().getFirst().getIssuerX500Principal().getName(), MAX_NAME);
         return new CertificateFault(
                 file.toString(),
                 file + " is served without its chain",
@@ -59,13 +60,13 @@ record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateK
      *
      * @param refused files that are reported already; one of them may be the missing certificate
      */
-    List<Path> lonelyKeys(Set<Path> refused) {
+    List<Path> unpairedKeys(Set<Path> refused) {
         return files.keySet().stream()
                 .filter(file -> !String.valueOf(file.getFileName()).contains("account"))
                 .filter(file -> top.equals(file.getParent()) || hasCertificateBeside(file))
                 .filter(file -> refused.stream().noneMatch(other -> isBeside(file, other)))
                 .filter(file ->
-                        Objects.requireNonNull(files.get(file)).keys().stream().anyMatch(this::isLonely))
+                        Objects.requireNonNull(files.get(file)).keys().stream().anyMatch(this::isUnpaired))
                 .toList();
     }
 
@@ -79,9 +80,10 @@ record IncompleteImportFinder(Path top, Map<Path, ParsedPem> files, CertificateK
         return Objects.equals(file.getParent(), other.getParent());
     }
 
-    private boolean isLonely(PrivateKey key) {
-        return !pairs.hasPaired(key)
-                && certificates().noneMatch(one -> CertificateValidator.isPair(one.getPublicKey(), key));
+    private boolean isUnpaired(PrivateKey key) {
+        return !matcher.hasPaired(key)
+                && certificates()
+                        .noneMatch(certificate -> CertificateValidator.isPair(certificate.getPublicKey(), key));
     }
 
     private Stream<X509Certificate> certificates() {

@@ -34,9 +34,9 @@ final class PeerCertificateFetcher {
 
     private final PeerCertificateSource peers;
     private final CertificateStore store;
-    private final Map<Offer, Failed> failed = new HashMap<>();
+    private final Map<PeerCertificate, Failed> failed = new HashMap<>();
 
-    private record Offer(NodeName peer, CertificateMetadata certificate) {}
+    private record PeerCertificate(NodeName peer, CertificateMetadata certificate) {}
 
     private record Failed(int times, Deadline retry, String why) {}
 
@@ -47,65 +47,71 @@ final class PeerCertificateFetcher {
 
     /** Fetches all certificates that are due. A peer that fails is not asked again in this call. */
     void fetch(Predicate<CertificateMetadata> worthKeeping, Instant now) throws InterruptedException {
-        List<Offer> offers = offers(worthKeeping, now);
+        List<PeerCertificate> candidates = candidates(worthKeeping, now);
         Set<NodeName> failing = new HashSet<>();
-        for (Offer offer : offers) {
-            if (!failing.contains(offer.peer()) && isDue(offer) && store.wants(offer.certificate(), now)) {
+        for (PeerCertificate candidate : candidates) {
+            if (!failing.contains(candidate.peer())
+                    && isDue(candidate)
+                    && store.wouldAccept(candidate.certificate(), now)) {
                 try {
-                    take(offer, now);
+                    take(candidate, now);
                 } catch (IOException | UnusableCertificateException refused) {
-                    failing.add(offer.peer());
-                    fail(offer, String.valueOf(refused.getMessage()));
+                    failing.add(candidate.peer());
+                    fail(candidate, String.valueOf(refused.getMessage()));
                 }
             }
         }
-        failed.keySet().removeIf(offer -> !offers.contains(offer) || !store.wants(offer.certificate(), now));
+        failed.keySet()
+                .removeIf(candidate ->
+                        !candidates.contains(candidate) || !store.wouldAccept(candidate.certificate(), now));
     }
 
     /** Returns the peers' certificates that this node wants, the best first. */
-    private List<Offer> offers(Predicate<CertificateMetadata> worthKeeping, Instant now) {
+    private List<PeerCertificate> candidates(Predicate<CertificateMetadata> worthKeeping, Instant now) {
         return peers.all().stream()
                 .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
-                .flatMap(peer -> peer.report().stream()
+                .flatMap(peer -> peer.inventory().stream()
                         .flatMap(report -> report.held().stream())
-                        .filter(one -> store.wants(one, now) && worthKeeping.test(one))
-                        .map(one -> new Offer(peer.node(), one)))
+                        .filter(certificate -> store.wouldAccept(certificate, now) && worthKeeping.test(certificate))
+                        .map(certificate -> new PeerCertificate(peer.node(), certificate)))
                 .sorted(Comparator.comparing(
-                        Offer::certificate, CertificateRanking.at(now).reversed()))
+                        PeerCertificate::certificate, CertificateRanking.at(now).reversed()))
                 .toList();
     }
 
-    private void take(Offer offer, Instant now) throws IOException, InterruptedException, UnusableCertificateException {
+    private void take(PeerCertificate candidate, Instant now)
+            throws IOException, InterruptedException, UnusableCertificateException {
         List<CertificateWithKey> sent = PemBundleCodec.read(
-                peers.fetch(offer.peer(), offer.certificate().fingerprint()));
-        if (sent.size() != 1 || !sent.getFirst().facts().equals(offer.certificate())) {
+                peers.fetch(candidate.peer(), candidate.certificate().fingerprint()));
+        if (sent.size() != 1 || !sent.getFirst().metadata().equals(candidate.certificate())) {
             throw new UnusableCertificateException("it sent a different certificate than it had announced");
         }
         store.take(sent.getFirst(), now);
     }
 
-    private boolean isDue(Offer offer) {
-        Failed last = failed.get(offer);
+    private boolean isDue(PeerCertificate candidate) {
+        Failed last = failed.get(candidate);
         return last == null || last.retry().hasPassed();
     }
 
-    private void fail(Offer offer, String why) {
-        int times = Optional.ofNullable(failed.get(offer)).map(Failed::times).orElse(0) + 1;
+    private void fail(PeerCertificate candidate, String why) {
+        int times =
+                Optional.ofNullable(failed.get(candidate)).map(Failed::times).orElse(0) + 1;
         Duration pause = Collections.min(List.of(FIRST_PAUSE.multipliedBy(times), MAX_PAUSE));
-        failed.put(offer, new Failed(times, Deadline.after(pause), why));
+        failed.put(candidate, new Failed(times, Deadline.after(pause), why));
     }
 
     /** Returns one fault for each peer from which fetching keeps failing. */
     List<CertificateFault> faults() {
         Map<NodeName, CertificateFault> byPeer = new TreeMap<>();
-        failed.forEach((offer, last) -> {
+        failed.forEach((candidate, last) -> {
             if (last.times() >= FAILURES_TO_REPORT) {
                 byPeer.putIfAbsent(
-                        offer.peer(),
+                        candidate.peer(),
                         new CertificateFault(
-                                "certificates of " + offer.peer(),
-                                "This node cannot fetch a certificate from " + offer.peer(),
-                                offer.certificate().names() + ": " + last.why(),
+                                "certificates of " + candidate.peer(),
+                                "This node cannot fetch a certificate from " + candidate.peer(),
+                                candidate.certificate().names() + ": " + last.why(),
                                 "Both nodes need the same long token in peers.token_file, and must reach each other's api.listen."));
             }
         });

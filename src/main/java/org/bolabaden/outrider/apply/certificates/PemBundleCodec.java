@@ -30,13 +30,16 @@ final class PemBundleCodec {
 
     static List<ProxyCertificate> forProxies(List<CertificateWithKey> certificates) {
         return certificates.stream()
-                .map(one ->
-                        new ProxyCertificate(fileName(one.facts().names()), comment(one), one.chainPem(), one.keyPem()))
+                .map(certificate -> new ProxyCertificate(
+                        fileName(certificate.metadata().names()),
+                        comment(certificate),
+                        certificate.chainPem(),
+                        certificate.keyPem()))
                 .toList();
     }
 
     private static String comment(CertificateWithKey certificate) {
-        return "# " + certificate.facts().origin() + "\n";
+        return "# " + certificate.metadata().origin() + "\n";
     }
 
     /** Reads all certificates in a text, and validates each again. Text before the first origin comment is skipped. */

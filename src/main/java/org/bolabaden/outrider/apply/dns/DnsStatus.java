@@ -10,17 +10,17 @@ import java.util.Optional;
  *
  * @param provider a description of the zone's host
  * @param sets the plans that were made when the zone was last read
- * @param looked when the zone was last read; empty if not yet
+ * @param lastRead when the zone was last read; empty if not yet
  * @param lastChange the last change that was made; empty if none since the start
- * @param trouble why the zone cannot be read or updated; empty if it can
+ * @param fault why the zone cannot be read or updated; empty if it can
  * @param edge why this node's proxies are considered dead; empty if they are not
  */
 public record DnsStatus(
         String provider,
         List<OfSet> sets,
-        Optional<Instant> looked,
+        Optional<Instant> lastRead,
         Optional<Made> lastChange,
-        Optional<Fault> trouble,
+        Optional<Fault> fault,
         Optional<String> edge) {
     public DnsStatus {
         sets = List.copyOf(sets);
@@ -40,10 +40,10 @@ public record DnsStatus(
     }
 
     /** A change that was made to the zone. */
-    public record Made(Instant at, String words, String reason) {}
+    public record Made(Instant at, String text, String reason) {}
 
     /** A failure to read or update the zone, and when it began. */
-    public record Fault(Instant since, String words) {}
+    public record Fault(Instant since, String text) {}
 
     /** Returns the status before the zone was first read. */
     public static DnsStatus starting(String provider) {
@@ -53,31 +53,31 @@ public record DnsStatus(
 
     /** Returns this status with another last change. */
     public DnsStatus after(Made change) {
-        return new DnsStatus(provider, sets, looked, Optional.of(change), trouble, edge);
+        return new DnsStatus(provider, sets, lastRead, Optional.of(change), fault, edge);
     }
 
     /** Returns whether the zone was read and all of this node's records are as they should be. */
     public boolean isRight() {
-        return trouble.isEmpty()
-                && looked.isPresent()
-                && sets.stream().allMatch(set -> set.plan().standing().isRight());
+        return fault.isEmpty()
+                && lastRead.isPresent()
+                && sets.stream().allMatch(set -> set.plan().state().isRight());
     }
 
     /** Returns what is wrong with the records in one line, or empty if nothing is. */
-    public Optional<String> complaint() {
-        return trouble.map(Fault::words)
+    public Optional<String> faultText() {
+        return fault.map(Fault::text)
                 .or(() -> sets.stream()
                         .map(OfSet::plan)
-                        .filter(plan -> !plan.standing().isRight())
+                        .filter(plan -> !plan.state().isRight())
                         .map(plan -> plan.key() + ": " + plan.reason())
                         .findFirst());
     }
 
     /** Returns the status in one word: {@code ok}, {@code failing}, {@code starting} or {@code degraded}. */
     public String word() {
-        if (trouble.isPresent()) {
+        if (fault.isPresent()) {
             return "failing";
         }
-        return looked.isEmpty() ? "starting" : isRight() ? "ok" : "degraded";
+        return lastRead.isEmpty() ? "starting" : isRight() ? "ok" : "degraded";
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 
 /**
@@ -26,10 +26,10 @@ public final class DuplicateNodeNameResolver {
     private static final int ADDRESSES_REMEMBERED = 16;
     // A second machine with this node's name that proved to be running is tested again after this many waiting periods,
     // so that its DNS record is deleted once it is switched off.
-    private static final int WAITS_BETWEEN_QUESTIONS = 5;
+    private static final int WAITS_BETWEEN_CHECKS = 5;
 
     private final SequencedSet<InetAddress> ours = new LinkedHashSet<>();
-    private Map<String, OwnerCheck> questions = Map.of();
+    private Map<String, OwnerCheck> checks = Map.of();
 
     /**
      * Tracks whether a DNS record with this node's name but another address belongs to a running machine. This node
@@ -56,22 +56,22 @@ public final class DuplicateNodeNameResolver {
      */
     public synchronized List<RecordSetPlan> plan(
             DesiredRecords desired, List<ZoneRecord> observed, Instant now, Duration wait) {
-        desired.wishes().values().forEach(wish -> wish.knownAddress().ifPresent(this::remember));
+        desired.records()
+                .values()
+                .forEach(desiredRecord -> desiredRecord.knownAddress().ifPresent(this::remember));
         Map<String, OwnerCheck> known = new HashMap<>();
         observed.stream()
                 .filter(record -> record.mark().isOf(desired.node()) && !ours.contains(record.address()))
                 .forEach(record -> known.put(
                         record.toString(),
-                        questions
-                                .getOrDefault(record.toString(), OwnerCheck.NEW)
-                                .seeing(record, now)));
-        questions = known;
+                        checks.getOrDefault(record.toString(), OwnerCheck.NEW).seeing(record, now)));
+        checks = known;
         List<ZoneRecord> certain = observed.stream()
                 .filter(record -> !known.containsKey(record.toString()))
                 .toList();
         List<RecordSetPlan> plans = ZonePlanner.plan(desired, certain, observed);
         return plans.stream()
-                .map(plan -> mayAsk(plan, certain, desired) ? asking(plan, observed, now, wait) : plan)
+                .map(plan -> mayCheck(plan, certain, desired) ? checking(plan, observed, now, wait) : plan)
                 .toList();
     }
 
@@ -86,8 +86,8 @@ public final class DuplicateNodeNameResolver {
      * Returns true if a DNS record with this node's name but another address may be tested, and so perhaps deleted.
      * This node's own record must be correct and some record must stay, so that the name never ends up empty.
      */
-    private static boolean mayAsk(RecordSetPlan plan, List<ZoneRecord> certain, DesiredRecords desired) {
-        return plan.standing().isRight()
+    private static boolean mayCheck(RecordSetPlan plan, List<ZoneRecord> certain, DesiredRecords desired) {
+        return plan.state().isRight()
                 && certain.stream()
                         .anyMatch(record -> record.key().equals(plan.key())
                                 && !record.mark().leaving()
@@ -101,49 +101,50 @@ public final class DuplicateNodeNameResolver {
      * Plans the next step for DNS records that are marked with this node's name but have another address. With several
      * such records, it prefers a step that changes the zone, then one that reports a second running machine.
      */
-    private RecordSetPlan asking(RecordSetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
+    private RecordSetPlan checking(RecordSetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
         List<RecordSetPlan> steps = observed.stream()
                 .filter(record -> record.key().equals(plan.key()))
-                .flatMap(record -> Optional.ofNullable(questions.get(record.toString()))
-                        .map(question -> step(record, question, now, wait))
-                        .stream())
+                .flatMap(
+                        record -> Optional.ofNullable(checks.get(record.toString()))
+                                .map(check -> step(record, check, now, wait))
+                                .stream())
                 .toList();
         return steps.stream()
                 .filter(step -> !step.changes().isEmpty())
                 .findFirst()
                 .or(() -> steps.stream()
-                        .filter(step -> step.standing() == Standing.REFUSED)
+                        .filter(step -> step.state() == State.REFUSED)
                         .findFirst())
                 .or(() -> steps.stream().findFirst())
                 .orElse(plan);
     }
 
-    private static RecordSetPlan step(ZoneRecord record, OwnerCheck question, Instant now, Duration wait) {
+    private static RecordSetPlan step(ZoneRecord record, OwnerCheck check, Instant now, Duration wait) {
         String address = record.address().getHostAddress();
         String name = record.mark().node().orElseThrow();
         String doubt = "the DNS record for " + address
                 + " is tagged with this node's name, but is not for its current address. Outrider will remove it,"
                 + " unless another running machine with the same node name claims it";
-        if (question.asked().filter(since -> !now.isBefore(since.plus(wait))).isPresent()) {
+        if (check.asked().filter(since -> !now.isBefore(since.plus(wait))).isPresent()) {
             return RecordSetPlan.changing(
                     record.key(),
                     List.of(new ZoneChange.Delete(
                             record, Purpose.TIDY, "no machine called " + name + " has that address any more")));
         }
-        boolean due = question.answered()
-                .filter(last -> now.isBefore(last.plus(wait.multipliedBy(WAITS_BETWEEN_QUESTIONS))))
+        boolean due = check.answered()
+                .filter(last -> now.isBefore(last.plus(wait.multipliedBy(WAITS_BETWEEN_CHECKS))))
                 .isEmpty();
-        if (question.asked().isEmpty() && due) {
+        if (check.asked().isEmpty() && due) {
             return RecordSetPlan.changing(
                     record.key(),
                     List.of(new ZoneChange.Update(
                             record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, doubt)));
         }
-        return question.answered().isEmpty()
-                ? RecordSetPlan.settled(record.key(), Standing.CHANGING, doubt)
+        return check.answered().isEmpty()
+                ? RecordSetPlan.settled(record.key(), State.CHANGING, doubt)
                 : RecordSetPlan.settled(
                         record.key(),
-                        Standing.REFUSED,
+                        State.REFUSED,
                         "two machines are called " + name + ": the other one is at " + address
                                 + ", and each keeps its record; give one of them another 'node:' in watcher.yaml");
     }

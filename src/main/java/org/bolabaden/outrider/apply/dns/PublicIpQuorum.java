@@ -16,11 +16,11 @@ public final class PublicIpQuorum {
      * Returns the address of the given type on which enough services agree. It is empty if no address, or more than
      * one, has enough votes.
      *
-     * @param answers one address for each service that answered
+     * @param responses one address for each service that answered
      * @param needed how many services must agree
      */
-    public static Optional<InetAddress> of(List<InetAddress> answers, RecordType type, int needed) {
-        Map<InetAddress, Long> votes = answers.stream()
+    public static Optional<InetAddress> of(List<InetAddress> responses, RecordType type, int needed) {
+        Map<InetAddress, Long> votes = responses.stream()
                 .filter(address -> RecordType.of(address) == type)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
         List<InetAddress> agreed = votes.entrySet().stream()

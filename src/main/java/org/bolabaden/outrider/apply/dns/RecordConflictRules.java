@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 
 /**
  * The rules that concern a whole name, with its records of both types. They overrule the plan of one record set.
@@ -22,7 +22,7 @@ record RecordConflictRules(DesiredRecords desired, List<ZoneRecord> records) {
         if (!plan.changes().isEmpty() && name.leadsElsewhere()) {
             return name.leftAlone(plan.key());
         }
-        return plan.standing() == Standing.PUBLISHED
+        return plan.state() == State.PUBLISHED
                 ? name.proxiedOtherwise(plan.key()).orElseGet(() -> name.withUnmarked(plan))
                 : plan;
     }
@@ -34,7 +34,7 @@ record RecordConflictRules(DesiredRecords desired, List<ZoneRecord> records) {
     }
 
     private boolean hasOwnAddress(ZoneRecord record) {
-        return Optional.ofNullable(desired.wishes().get(record.key()))
+        return Optional.ofNullable(desired.records().get(record.key()))
                 .flatMap(DesiredRecord::knownAddress)
                 .equals(Optional.of(record.address()));
     }
@@ -42,7 +42,7 @@ record RecordConflictRules(DesiredRecords desired, List<ZoneRecord> records) {
     private RecordSetPlan leftAlone(RecordKey key) {
         return RecordSetPlan.settled(
                 key,
-                Standing.REFUSED,
+                State.REFUSED,
                 "the name resolves to " + unmarked()
                         + ", which no node has marked as its own, so Outrider does not change"
                         + " the name's records. Either take the name out of"
@@ -57,7 +57,7 @@ record RecordConflictRules(DesiredRecords desired, List<ZoneRecord> records) {
                 ? plan
                 : RecordSetPlan.settled(
                         plan.key(),
-                        plan.standing(),
+                        plan.state(),
                         plan.reason() + "; the name also resolves to " + others + ", which no node has marked"
                                 + " as its own");
     }
@@ -81,7 +81,7 @@ record RecordConflictRules(DesiredRecords desired, List<ZoneRecord> records) {
                 .findFirst()
                 .map(other -> RecordSetPlan.settled(
                         key,
-                        Standing.REFUSED,
+                        State.REFUSED,
                         "this node's record is published, but the record of "
                                 + other.mark().node().orElse(other.address().getHostAddress())
                                 + (other.proxied() ? " is proxied" : " is not proxied")

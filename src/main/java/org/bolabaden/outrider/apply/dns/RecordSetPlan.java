@@ -10,13 +10,13 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param reason the explanation for the operator
  * @param changes the changes, which may all be made in this order before the zone is read again
  */
-public record RecordSetPlan(RecordKey key, Standing standing, String reason, List<ZoneChange> changes) {
+public record RecordSetPlan(RecordKey key, State state, String reason, List<ZoneChange> changes) {
     public RecordSetPlan {
         changes = List.copyOf(changes);
     }
 
     /** The state of a node's record in a record set. */
-    public enum Standing implements LowerCaseEnum {
+    public enum State implements LowerCaseEnum {
         /** The record exists and is correct. */
         PUBLISHED,
         /** The record is withdrawn, as it should be. */
@@ -41,12 +41,12 @@ public record RecordSetPlan(RecordKey key, Standing standing, String reason, Lis
         }
     }
 
-    static RecordSetPlan settled(RecordKey key, Standing standing, String reason) {
-        return new RecordSetPlan(key, standing, reason, List.of());
+    static RecordSetPlan settled(RecordKey key, State state, String reason) {
+        return new RecordSetPlan(key, state, reason, List.of());
     }
 
     static RecordSetPlan changing(RecordKey key, List<? extends ZoneChange> changes) {
-        return new RecordSetPlan(key, Standing.CHANGING, changes.getFirst().reason(), List.copyOf(changes));
+        return new RecordSetPlan(key, State.CHANGING, changes.getFirst().reason(), List.copyOf(changes));
     }
 
     /** Returns this plan, or a refusal if its name is among the given CNAMEs, which cannot have an address. */
@@ -55,7 +55,7 @@ public record RecordSetPlan(RecordKey key, Standing standing, String reason, Lis
                 ? this
                 : settled(
                         key,
-                        Standing.REFUSED,
+                        State.REFUSED,
                         "the name's CNAME record cannot coexist with an address record; delete that record, or take"
                                 + " the name out of dns.names");
     }

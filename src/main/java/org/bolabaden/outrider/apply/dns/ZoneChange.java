@@ -43,7 +43,7 @@ public sealed interface ZoneChange {
     record Delete(ZoneRecord record, Purpose purpose, String reason) implements ZoneChange {}
 
     /** Describes the change in one line, such as {@code create www.example.org A 203.0.113.5}. */
-    default String words() {
+    default String text() {
         return switch (this) {
             case Create create -> "create " + create.record();
             case Update update ->

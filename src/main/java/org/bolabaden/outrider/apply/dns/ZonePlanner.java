@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 
 /**
@@ -29,11 +29,11 @@ public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
 
     private final DesiredRecords desired;
-    private final RecordAttributePolicy records;
+    private final RecordAttributePolicy attributes;
 
     private ZonePlanner(DesiredRecords desired, List<ZoneRecord> all) {
         this.desired = desired;
-        this.records =
+        this.attributes =
                 new RecordAttributePolicy(desired, all.stream().sorted(ORDER).toList());
     }
 
@@ -54,10 +54,10 @@ public final class ZonePlanner {
     static List<RecordSetPlan> plan(DesiredRecords desired, List<ZoneRecord> observed, List<ZoneRecord> all) {
         ZonePlanner planner = new ZonePlanner(desired, all);
         List<RecordSetPlan> plans = new ArrayList<>();
-        new TreeMap<>(desired.wishes())
-                .forEach((key, wish) -> plans.add(planner.plan(
+        new TreeMap<>(desired.records())
+                .forEach((key, target) -> plans.add(planner.plan(
                         key,
-                        wish,
+                        target,
                         observed.stream()
                                 .filter(record -> record.key().equals(key))
                                 .sorted(ORDER)
@@ -67,81 +67,83 @@ public final class ZonePlanner {
                 .toList();
     }
 
-    private RecordSetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {
-        return switch (wish) {
-            case DesiredRecord.Present present -> present(records.created(key, present.address()), set);
+    private RecordSetPlan plan(RecordKey key, DesiredRecord target, List<ZoneRecord> set) {
+        return switch (target) {
+            case DesiredRecord.Present present -> present(attributes.created(key, present.address()), set);
             case DesiredRecord.Withdrawn withdrawn -> withdrawn(key, withdrawn, set);
-            case DesiredRecord.Unknown unknown -> RecordSetPlan.settled(key, Standing.UNKNOWN, unknown.reason());
+            case DesiredRecord.Unknown unknown -> RecordSetPlan.settled(key, State.UNKNOWN, unknown.reason());
         };
     }
 
-    private RecordSetPlan present(ZoneRecord wish, List<ZoneRecord> set) {
+    private RecordSetPlan present(ZoneRecord target, List<ZoneRecord> set) {
         List<ZoneRecord> own = set.stream().filter(this::isOwn).toList();
         Optional<ZoneRecord> right = own.stream()
-                .filter(record -> record.address().equals(wish.address()))
+                .filter(record -> record.address().equals(target.address()))
                 .findFirst();
         if (right.isPresent()) {
-            return kept(wish, right.get(), own, set);
+            return kept(target, right.get(), own, set);
         }
         Optional<ZoneRecord> taken = set.stream()
-                .filter(record -> record.address().equals(wish.address()))
+                .filter(record -> record.address().equals(target.address()))
                 .findFirst();
         if (taken.isPresent()) {
-            return taken(wish, taken.get());
+            return taken(target, taken.get());
         }
         return RecordSetPlan.changing(
-                wish.key(),
+                target.key(),
                 List.of(
                         own.isEmpty()
-                                ? new ZoneChange.Create(wish, Purpose.PUBLISH, "this node has no record for this name")
-                                : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address has changed")));
+                                ? new ZoneChange.Create(
+                                        target, Purpose.PUBLISH, "this node has no record for this name")
+                                : become(own.getFirst(), target, Purpose.CORRECT, "this node's address has changed")));
     }
 
     /**
      * Plans for a record that has this node's address but is not this node's. A record set can have each address only
      * once.
      */
-    private RecordSetPlan taken(ZoneRecord wish, ZoneRecord other) {
+    private RecordSetPlan taken(ZoneRecord target, ZoneRecord other) {
         if (other.mark().node().isPresent()) {
             return RecordSetPlan.settled(
-                    wish.key(),
-                    Standing.REFUSED,
-                    "the record with this node's address " + wish.address().getHostAddress() + " belongs to node "
+                    target.key(),
+                    State.REFUSED,
+                    "the record with this node's address " + target.address().getHostAddress() + " belongs to node "
                             + other.mark().node().get() + "; remove it if that node is gone");
         }
         if (!desired.adopt()) {
             return RecordSetPlan.settled(
-                    wish.key(),
-                    Standing.REFUSED,
+                    target.key(),
+                    State.REFUSED,
                     "there is a record with this node's address "
-                            + wish.address().getHostAddress()
+                            + target.address().getHostAddress()
                             + " that no node has marked as its own; set dns.adopt: true to let this node manage it");
         }
         ZoneChange adoption =
-                become(other, wish, Purpose.ADOPT, "dns.adopt is set," + " and the record has this node's address");
+                become(other, target, Purpose.ADOPT, "dns.adopt is set," + " and the record has this node's address");
         int excess = adoption.record().mark().leaving(true).text().length() - RecordOwnerComment.MAX;
         return excess > 0 && !other.mark().note().isEmpty()
                 ? RecordSetPlan.settled(
-                        wish.key(),
-                        Standing.REFUSED,
+                        target.key(),
+                        State.REFUSED,
                         "the comment of the record with this node's address has no room for this node's tag; shorten it by "
                                 + excess + " characters")
-                : RecordSetPlan.changing(wish.key(), List.of(adoption));
+                : RecordSetPlan.changing(target.key(), List.of(adoption));
     }
 
-    private RecordSetPlan kept(ZoneRecord wish, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
-        if (!right.saysTheSame(records.corrected(right, wish.address()))) {
+    private RecordSetPlan kept(ZoneRecord target, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
+        if (!right.saysTheSame(attributes.corrected(right, target.address()))) {
             return RecordSetPlan.changing(
-                    wish.key(), List.of(become(right, wish, Purpose.CORRECT, "the TTL or the proxy setting differs")));
+                    target.key(),
+                    List.of(become(right, target, Purpose.CORRECT, "the TTL or the proxy setting differs")));
         }
         if (right.mark().leaving()) {
             return RecordSetPlan.changing(
-                    wish.key(), List.of(become(right, wish, Purpose.STAY, "this node takes traffic again")));
+                    target.key(), List.of(become(right, target, Purpose.STAY, "this node takes traffic again")));
         }
         List<ZoneChange> rest = besides(right, own, set);
         return rest.isEmpty()
-                ? RecordSetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is published")
-                : RecordSetPlan.changing(wish.key(), rest);
+                ? RecordSetPlan.settled(target.key(), State.PUBLISHED, "this node's record is published")
+                : RecordSetPlan.changing(target.key(), rest);
     }
 
     /** Removes what is surplus beside this node's record that stays: its other records, and those of dead peers. */
@@ -167,47 +169,47 @@ public final class ZonePlanner {
                 : new ZoneChange.Update(record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE_PEER, why);
     }
 
-    private RecordSetPlan withdrawn(RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> set) {
+    private RecordSetPlan withdrawn(RecordKey key, DesiredRecord.Withdrawn target, List<ZoneRecord> set) {
         List<ZoneRecord> own = set.stream().filter(this::isOwn).toList();
         if (own.isEmpty()) {
-            return set.stream().allMatch(this::isDead) && wish.address().isPresent()
+            return set.stream().allMatch(this::isDead) && target.address().isPresent()
                     ? RecordSetPlan.changing(
                             key,
                             List.of(new ZoneChange.Create(
-                                    records.created(key, wish.address().get()),
+                                    attributes.created(key, target.address().get()),
                                     Purpose.RESCUE,
                                     (set.isEmpty()
                                                     ? "the name has no record of this type"
                                                     : "only dead nodes have a record for this name")
-                                            + "; this node's record is published although " + wish.reason())))
-                    : RecordSetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
+                                            + "; this node's record is published although " + target.reason())))
+                    : RecordSetPlan.settled(key, State.WITHDRAWN, target.reason());
         }
         List<ZoneRecord> others = set.stream().filter(record -> !isOwn(record)).toList();
         // The name would lose its proxy with its last proxied record.
-        boolean guards = own.stream()
+        boolean keepsProxy = own.stream()
                 .anyMatch(record -> record.proxied() && record.mark().preserve());
-        return others.stream().anyMatch(other -> stays(other) && (other.proxied() || !guards))
+        return others.stream().anyMatch(other -> stays(other) && (other.proxied() || !keepsProxy))
                 ? RecordSetPlan.changing(
-                        key, own.stream().map(record -> leave(record, wish)).toList())
-                : remaining(key, wish, own, others);
+                        key, own.stream().map(record -> leave(record, target)).toList())
+                : remaining(key, target, own, others);
     }
 
-    private ZoneChange leave(ZoneRecord record, DesiredRecord.Withdrawn wish) {
+    private ZoneChange leave(ZoneRecord record, DesiredRecord.Withdrawn target) {
         return record.mark().leaving()
-                ? new ZoneChange.Delete(record, Purpose.WITHDRAW, wish.reason())
+                ? new ZoneChange.Delete(record, Purpose.WITHDRAW, target.reason())
                 : new ZoneChange.Update(
-                        record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, wish.reason());
+                        record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, target.reason());
     }
 
     /** Plans a withdrawal when no other node's record stays. */
     private RecordSetPlan remaining(
-            RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> own, List<ZoneRecord> others) {
+            RecordKey key, DesiredRecord.Withdrawn target, List<ZoneRecord> own, List<ZoneRecord> others) {
         Optional<ZoneRecord> staying =
                 own.stream().filter(record -> !record.mark().leaving()).findFirst();
         if (staying.isPresent()) {
             List<ZoneChange> extras = besides(staying.get(), own, others);
             return extras.isEmpty()
-                    ? RecordSetPlan.settled(key, Standing.LAST, last(others) + ", and stays although " + wish.reason())
+                    ? RecordSetPlan.settled(key, State.LAST, last(others) + ", and stays although " + target.reason())
                     : RecordSetPlan.changing(key, extras);
         }
         Optional<String> first = others.stream()
@@ -218,10 +220,10 @@ public final class ZonePlanner {
         if (first.isPresent()) {
             return RecordSetPlan.settled(
                     key,
-                    Standing.WAITING,
+                    State.WAITING,
                     "this node waits to withdraw its record until node "
                             + first.get() + " keeps its own, so that the name still resolves; "
-                            + wish.reason());
+                            + target.reason());
         }
         ZoneRecord last = own.getFirst();
         return RecordSetPlan.changing(
@@ -230,7 +232,7 @@ public final class ZonePlanner {
                         last,
                         last.marked(last.mark().leaving(false)),
                         Purpose.STAY,
-                        "no other record would be left, so this one stays although " + wish.reason())));
+                        "no other record would be left, so this one stays although " + target.reason())));
     }
 
     private String last(List<ZoneRecord> others) {
@@ -242,8 +244,8 @@ public final class ZonePlanner {
                 : "it is the last record";
     }
 
-    private ZoneChange become(ZoneRecord before, ZoneRecord wish, Purpose purpose, String reason) {
-        return new ZoneChange.Update(before, records.corrected(before, wish.address()), purpose, reason);
+    private ZoneChange become(ZoneRecord before, ZoneRecord target, Purpose purpose, String reason) {
+        return new ZoneChange.Update(before, attributes.corrected(before, target.address()), purpose, reason);
     }
 
     private boolean isOwn(ZoneRecord record) {

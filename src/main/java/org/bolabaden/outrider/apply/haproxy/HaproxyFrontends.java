@@ -30,8 +30,8 @@ public final class HaproxyFrontends {
     // A rule that computes the backend's name may lead to any.
     private static final String ANY = "";
 
-    private final HaproxyReconcileLoop applier;
-    private final Optional<HaproxyConfigLocator> files;
+    private final HaproxyReconcileLoop reconcileLoop;
+    private final Optional<HaproxyConfigLocator> locator;
     private Map<String, List<Bind>> binds = Map.of();
     private Optional<WorkerInfo> worker = Optional.empty();
     private long workers;
@@ -66,25 +66,28 @@ public final class HaproxyFrontends {
         List<NodeSettings.Template> templates = settings.templates().stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .toList();
-        this.applier = stage.applier();
-        this.files = templates.stream().filter(NodeSettings.Template::isBuiltin).count() > 1
-                ? Optional.empty()
-                : Optional.of(new HaproxyConfigLocator(
-                        settings.haproxy().config(),
-                        templates.stream().map(NodeSettings.Template::output).toList()));
+        this.reconcileLoop = stage.reconcileLoop();
+        this.locator =
+                templates.stream().filter(NodeSettings.Template::isBuiltin).count() > 1
+                        ? Optional.empty()
+                        : Optional.of(new HaproxyConfigLocator(
+                                settings.haproxy().config(),
+                                templates.stream()
+                                        .map(NodeSettings.Template::output)
+                                        .toList()));
     }
 
     /** Returns empty if HAProxy does not answer, or takes no commands. Reads its files once for each worker. */
     public Optional<Reading> read() {
-        if (applier.socketFault().isPresent()) {
+        if (reconcileLoop.socketFault().isPresent()) {
             return Optional.empty();
         }
-        return applier.reading().statistics().map(stats -> {
+        return reconcileLoop.reading().statistics().map(stats -> {
             WorkerInfo now = stats.state().worker();
             // In a container, a HAProxy that has started anew gives its worker the same pid again.
             if (worker.filter(now::continues).isEmpty()) {
                 workers++;
-                binds = files.map(found -> parse(found.read(now).text())).orElse(Map.of());
+                binds = locator.map(found -> parse(found.read(now).text())).orElse(Map.of());
             }
             worker = Optional.of(now);
             return new Reading(workers, stats.mapping().backends(), binds);
@@ -93,7 +96,8 @@ public final class HaproxyFrontends {
 
     /** Returns the present worker's counters of each service's backend that has had a client. */
     public Map<String, RequestCounts> requests() {
-        applier.reading()
+        reconcileLoop
+                .reading()
                 .statistics()
                 .filter(stats -> stats.readAt() != countedAt)
                 .ifPresent(stats -> {

@@ -15,10 +15,10 @@ import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.render.ReloadStrategy;
 
 /**
- * The reconcile loop's metrics for Prometheus: {@code outrider_haproxy_up}, {@code outrider_haproxy_commands_total{result}},
- * {@code outrider_haproxy_drift_total}, {@code outrider_haproxy_suspicions_total{signal}},
- * {@code outrider_haproxy_reloads_total{result}} and the histogram {@code outrider_apply_seconds} (from verdict to
- * proven).
+ * The reconcile loop's metrics for Prometheus: {@code outrider_haproxy_up},
+ * {@code outrider_haproxy_commands_total{result}}, {@code outrider_haproxy_drift_total},
+ * {@code outrider_haproxy_suspicions_total{signal}}, {@code outrider_haproxy_reloads_total{result}} and the histogram
+ * {@code outrider_apply_seconds} (from verdict to proven).
  */
 public final class HaproxyMetrics implements ReconcileMetricsListener {
     private final AtomicBoolean up = new AtomicBoolean();
@@ -69,7 +69,7 @@ public final class HaproxyMetrics implements ReconcileMetricsListener {
     }
 
     /** Registers {@code outrider_haproxy_up}. It is separate because a 0 would be a false alert without a HAProxy. */
-    public void driven(MeterRegistry registry) {
+    public void registerUp(MeterRegistry registry) {
         Gauge.builder("outrider.haproxy.up", up, flag -> flag.get() ? 1 : 0)
                 .description("1 while HAProxy answers on its runtime socket.")
                 .register(registry);

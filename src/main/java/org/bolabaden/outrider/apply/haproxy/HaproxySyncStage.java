@@ -58,8 +58,8 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
 public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
-    private final NonPrimarySessionCloser sessionShutdown;
-    private final HaproxyReconcileLoop applier;
+    private final NonPrimarySessionCloser sessionCloser;
+    private final HaproxyReconcileLoop reconcileLoop;
     private final PassiveChecks passiveChecks;
     private final BackendSessionCounter sessions;
     private final Set<RegistrySection> unrendered;
@@ -70,9 +70,9 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
     public record Listeners(
-            ReconcileMetricsListener applier,
+            ReconcileMetricsListener metrics,
             PrimarySwitchListener switches,
-            HaproxyReconcileLoop.FirstMeeting meeting,
+            HaproxyReconcileLoop.FirstContactListener firstContact,
             TrafficCountersListener traffic) {}
 
     private HaproxySyncStage(
@@ -89,29 +89,29 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
                 ? new RuntimeSocket(socket)
                 : StaleSocketDetector.noticedBy(master.get(), socket);
         RuntimeSocket runtime = unlimited.followed(settings.haproxy().followed());
-        Optional<OldWorkerSessionLimitEnforcer> sweep = master.filter(
+        Optional<OldWorkerSessionLimitEnforcer> limitEnforcer = master.filter(
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
                 .map(reachable -> new OldWorkerSessionLimitEnforcer(runtime, reachable, events));
-        sessionShutdown = new NonPrimarySessionCloser(
-                runtime, master, sweep, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
-        applier = new HaproxyReconcileLoop(
+        sessionCloser = new NonPrimarySessionCloser(
+                runtime, master, limitEnforcer, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
+        reconcileLoop = new HaproxyReconcileLoop(
                 runtime,
                 new HaproxyConfigLocator(
                         settings.haproxy().config(),
                         ours.stream().map(NodeSettings.Template::output).toList()),
                 ServerOverridesBeforeRestart.in(settings.stateDir(), upgraded, events),
                 events,
-                listeners.applier(),
-                listeners.meeting(),
-                sessionShutdown,
+                listeners.metrics(),
+                listeners.firstContact(),
+                sessionCloser,
                 Ticker.SYSTEM);
         if (settings.haproxy().observed()) {
-            applier.onlyObserve();
+            reconcileLoop.onlyObserve();
         }
         unrendered = ManagedServices.unrendered(settings.templates());
-        passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
-        sessions = new BackendSessionCounter(runtime, master, applier);
-        requests = new HaproxyRequestCounter(runtime, applier);
+        passiveChecks = new PassiveChecks(runtime, reconcileLoop, listeners.traffic(), events);
+        sessions = new BackendSessionCounter(runtime, master, reconcileLoop);
+        requests = new HaproxyRequestCounter(runtime, reconcileLoop);
     }
 
     /**
@@ -140,18 +140,19 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns the reconcile loop, which carries plans out and proves reloads. */
-    public HaproxyReconcileLoop applier() {
-        return applier;
+    public HaproxyReconcileLoop reconcileLoop() {
+        return reconcileLoop;
     }
 
     /** Returns HAProxy's state as last read, or empty if it does not answer. */
     public Optional<ActualState> actual() {
-        return applier.actual();
+        return reconcileLoop.actual();
     }
 
     /** Returns HAProxy's server for each backend, as the last plan was mapped. */
     public Map<BackendId, ServerRef> servers() {
-        return applier.reading()
+        return reconcileLoop
+                .reading()
                 .statistics()
                 .map(read -> read.mapping().servers())
                 .orElse(Map.of());
@@ -159,22 +160,22 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns the health checks in the user's files, as far as these have been read. */
     public HaproxyCheckTimings writtenChecks() {
-        return applier.comparison().map(ReconcileSnapshot::checks).orElse(HaproxyCheckTimings.NONE);
+        return reconcileLoop.snapshot().map(ReconcileSnapshot::checks).orElse(HaproxyCheckTimings.NONE);
     }
 
     /** Returns true if HAProxy was asked and does not answer. */
     public boolean isSilent() {
-        return applier.reading().isSilent();
+        return reconcileLoop.reading().isSilent();
     }
 
     /** Returns true if HAProxy does not answer, or its socket refuses every change. */
     public boolean takesNoCommands() {
-        return isSilent() || applier.socketFault().isPresent();
+        return isSilent() || reconcileLoop.socketFault().isPresent();
     }
 
     /** Returns why HAProxy counts as dead; empty if it answers, or if an error of its socket hides its state. */
-    public Optional<String> death() {
-        Optional<SocketMisconfiguration> fault = applier.socketFault();
+    public Optional<String> deadReason() {
+        Optional<SocketMisconfiguration> fault = reconcileLoop.socketFault();
         if (!isSilent() || fault.filter(this::isError).isPresent()) {
             return Optional.empty();
         }
@@ -191,18 +192,20 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     @Override
     public List<Cause> causes(Instant now) {
-        Optional<Cause> ofSocket =
-                applier.socketFault().filter(this::isError).map(fault -> SocketAdminAccessStatus.cause(fault, now));
+        Optional<Cause> ofSocket = reconcileLoop
+                .socketFault()
+                .filter(this::isError)
+                .map(fault -> SocketAdminAccessStatus.cause(fault, now));
         // A socket that refuses changes causes differences whose own remedies would not help.
         return Stream.concat(
-                        applier.withheld().map(changes -> changes.note(now)).stream(),
+                        reconcileLoop.withheld().map(changes -> changes.note(now)).stream(),
                         ofSocket.map(Stream::of).orElseGet(() -> differences(now)))
                 .toList();
     }
 
     /** Returns the plan that was sent to HAProxy last. */
     public Optional<Plan> lastPlan() {
-        return applier.comparison().map(ReconcileSnapshot::plan);
+        return reconcileLoop.snapshot().map(ReconcileSnapshot::plan);
     }
 
     /** Returns the counter of the clients' requests. */
@@ -218,12 +221,12 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     /** Returns how HAProxy's configuration spreads the service's requests. */
     public PoolBalancingConfig balancing(Service service) {
         return BalancingConfigReader.of(
-                service, applier.comparison(), Optional.ofNullable(actions().get(service.name())));
+                service, reconcileLoop.snapshot(), Optional.ofNullable(actions().get(service.name())));
     }
 
     /** Returns what each service's hand-written backend allows. */
     public Map<ServiceName, AllowedActions> actions() {
-        return applier.actions();
+        return reconcileLoop.actions();
     }
 
     /** Returns the services whose failed servers only HAProxy's own health check takes out. */
@@ -236,10 +239,11 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /** Returns which backends get new sessions from HAProxy. */
     public BackendsReceivingTraffic proxies() {
-        BackendsReceivingTraffic read = isSilent() && death().isEmpty()
+        BackendsReceivingTraffic read = isSilent() && deadReason().isEmpty()
                 ? BackendsReceivingTraffic.SILENT
-                : applier.reading().proxies(onlyProxy);
-        return applier.withheld()
+                : reconcileLoop.reading().proxies(onlyProxy);
+        return reconcileLoop
+                .withheld()
                 .<BackendsReceivingTraffic>map(
                         withheld -> new DryRunServerStates(read, actual(), servers(), withheld.changes()))
                 .orElse(read);
@@ -255,11 +259,12 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns which services are managed in a hand-written haproxy.cfg. */
-    public ManagedServices steering() {
-        if (applier.socketFault().isPresent()) {
+    public ManagedServices managed() {
+        if (reconcileLoop.socketFault().isPresent()) {
             return ManagedServices.NONE;
         }
-        return applier.comparison()
+        return reconcileLoop
+                .snapshot()
                 .map(snapshot -> ManagedServices.of(snapshot, unrendered))
                 .orElse(ManagedServices.NONE);
     }
@@ -267,24 +272,24 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
     private Stream<Cause> differences(Instant now) {
         return Stream.concat(
-                steering().causes(now),
-                applier.comparison().stream().flatMap(snapshot -> ConfigMismatchWarnings.of(snapshot, now)));
+                managed().causes(now),
+                reconcileLoop.snapshot().stream().flatMap(snapshot -> ConfigMismatchWarnings.of(snapshot, now)));
     }
 
     /** Returns the source of HAProxy's traffic metrics for the plan's services. */
     public MetricsWriter.Source series(Supplier<Plan> plan) {
-        return new TrafficMetrics(applier.reading()::statistics, plan, System::nanoTime);
+        return new TrafficMetrics(reconcileLoop.reading()::statistics, plan, System::nanoTime);
     }
 
     @Override
     public void close() {
-        applier.close();
-        sessionShutdown.close();
+        reconcileLoop.close();
+        sessionCloser.close();
     }
 
     @Override
     public List<PeriodicWorker> workers() {
-        return Stream.of(sessionShutdown, applier)
+        return Stream.of(sessionCloser, reconcileLoop)
                 .flatMap(stage -> stage.workers().stream())
                 .toList();
     }

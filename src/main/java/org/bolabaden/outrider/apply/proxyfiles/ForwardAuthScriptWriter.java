@@ -20,7 +20,7 @@ public final class ForwardAuthScriptWriter implements OutputCheck {
     private static final String FILE = "outrider-auth.lua";
 
     @Override
-    public List<String> problems(List<CandidateOutput> candidates) {
+    public List<String> errors(List<CandidateOutput> candidates) {
         for (CandidateOutput candidate : candidates) {
             try {
                 if (candidate.text().contains("\n  lua-load " + FILE)) {

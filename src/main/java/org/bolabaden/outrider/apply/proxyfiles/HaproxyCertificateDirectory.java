@@ -60,25 +60,26 @@ public final class HaproxyCertificateDirectory {
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(directory + ": cannot be created, and 'certificates:' in watcher.yaml needs it: "
-                    + FileErrorMessages.words(failed));
+                    + FileErrorMessages.describe(failed));
         }
     }
 
     private static synchronized PrivateKeyFilePermissions make(Path directory) throws IOException {
-        PrivateKeyFilePermissions readers = PrivateKeyFilePermissions.of(Objects.requireNonNull(directory.getParent()));
-        readers.makeDirectory(directory);
+        PrivateKeyFilePermissions permissions =
+                PrivateKeyFilePermissions.of(Objects.requireNonNull(directory.getParent()));
+        permissions.makeDirectory(directory);
         Path placeholder = directory.resolve(PLACEHOLDER);
-        readers.write(
+        permissions.write(
                 placeholder, Files.exists(placeholder) ? Files.readString(placeholder) : PlaceholderCertificate.make());
-        return readers;
+        return permissions;
     }
 
     static void write(Path directory, List<ProxyCertificate> certificates) throws IOException {
-        PrivateKeyFilePermissions readers = make(directory);
+        PrivateKeyFilePermissions permissions = make(directory);
         Set<Path> desired = new HashSet<>();
         for (ProxyCertificate certificate : certificates) {
             Path file = directory.resolve(certificate.fileName());
-            readers.write(file, certificate.comment() + certificate.chainPem() + certificate.keyPem());
+            permissions.write(file, certificate.comment() + certificate.chainPem() + certificate.keyPem());
             desired.add(file);
         }
         for (Path file : DirectoryListing.of(directory)) {

@@ -47,9 +47,9 @@ record PrivateKeyFilePermissions(Optional<Integer> group, boolean closed) {
      * Returns the readers of keys that lie beside an output. If that file is readable for its group and closed to
      * others (0640), the group is the proxy's, whatever the directory says.
      */
-    static PrivateKeyFilePermissions beside(Path rendered) throws IOException {
-        PrivateKeyFilePermissions ofDirectory = of(Objects.requireNonNull(rendered.getParent()));
-        return FileOwnership.of(rendered)
+    static PrivateKeyFilePermissions beside(Path output) throws IOException {
+        PrivateKeyFilePermissions ofDirectory = of(Objects.requireNonNull(output.getParent()));
+        return FileOwnership.of(output)
                 .filter(found -> (found.mode() & (GROUP_READS | OTHERS_READ)) == GROUP_READS)
                 .map(found -> new PrivateKeyFilePermissions(Optional.of(found.groupId()), ofDirectory.closed))
                 .orElse(ofDirectory);

@@ -44,25 +44,25 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
  */
 public final class ProxyFileWriter implements Stage, DiagnosticsProvider, RouterWriter {
 
-    private static final Duration COMPARING = Duration.ofSeconds(5);
+    private static final Duration COMPARE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
-    private static final Duration MAX_TURN = Duration.ofMinutes(5);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(5);
 
     private final PeriodicWorker worker;
-    private final Queue<FutureTask<Boolean>> handed = new ConcurrentLinkedQueue<>();
+    private final Queue<FutureTask<Boolean>> submitted = new ConcurrentLinkedQueue<>();
     private final MemoizedResult<Map<OutriderOwnedRouterFile, Optional<String>>> printed = new MemoizedResult<>();
 
     private volatile Optional<String> routersFault = Optional.empty();
-    private volatile Optional<String> authoritiesFault = Optional.empty();
+    private volatile Optional<String> caFault = Optional.empty();
     private volatile Optional<String> drainFault = Optional.empty();
     private volatile boolean closed;
 
     // The next three fields are guarded by this object's lock.
-    private Wanted desired = new Wanted(0, PlannedProxyFiles.NONE);
+    private Desired desired = new Desired(0, PlannedProxyFiles.NONE);
     private PlannedProxyFiles written = PlannedProxyFiles.NONE;
     private long writtenPlan;
 
-    private record Wanted(long plan, PlannedProxyFiles files) {}
+    private record Desired(long plan, PlannedProxyFiles files) {}
 
     private interface Writing {
         void write() throws IOException;
@@ -73,10 +73,10 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
         // Report only the exception's class and location, because a message could quote a key.
         this.worker = new PeriodicWorker(
                 "proxy-files",
-                MAX_TURN,
+                MAX_ITERATION,
                 AFTER_FAULT,
                 AFTER_FAULT,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("outputs_fault")
                         .reason(bug.getClass().getName() + " at "
                                 + Stream.of(bug.getStackTrace())
@@ -88,7 +88,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     /** Takes the files of a new plan. Never blocks. */
     public synchronized void follow(long plan, PlannedProxyFiles files) {
         boolean same = Objects.equals(files, desired.files()) && Objects.equals(files, written);
-        desired = new Wanted(plan, files);
+        desired = new Desired(plan, files);
         if (same) {
             writtenPlan = plan;
             notifyAll();
@@ -108,28 +108,28 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
         }
     }
 
-    private Duration turn() {
-        for (FutureTask<Boolean> task = handed.poll(); task != null; task = handed.poll()) {
+    private Duration iterate() {
+        for (FutureTask<Boolean> task = submitted.poll(); task != null; task = submitted.poll()) {
             task.run();
         }
-        Wanted now = wanted();
+        Desired now = desired();
         try {
             routersFault = writeRouters(now.files());
-            authoritiesFault = now.files().authorities().flatMap(copy -> faultOf(() -> write(copy)));
+            caFault = now.files().caCopy().flatMap(copy -> faultOf(() -> write(copy)));
             drainFault = now.files().drain().flatMap(flag -> faultOf(() -> write(flag)));
         } finally {
             written(now);
         }
-        return routersFault.isPresent() || authoritiesFault.isPresent() || drainFault.isPresent()
+        return routersFault.isPresent() || caFault.isPresent() || drainFault.isPresent()
                 ? AFTER_FAULT
-                : COMPARING;
+                : COMPARE_INTERVAL;
     }
 
-    private synchronized Wanted wanted() {
+    private synchronized Desired desired() {
         return desired;
     }
 
-    private synchronized void written(Wanted done) {
+    private synchronized void written(Desired done) {
         written = done.files();
         writtenPlan = Math.max(writtenPlan, done.plan());
         notifyAll();
@@ -139,14 +139,14 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     private Optional<String> writeRouters(PlannedProxyFiles files) {
         List<String> faults = new ArrayList<>();
         printed.of(List.of(files.routers()), files::texts)
-                .forEach((file, text) -> faultOf(() -> write(files.rendered(), file, text))
+                .forEach((file, text) -> faultOf(() -> write(files.outputs(), file, text))
                         .ifPresent(why -> faults.add(file.fileName() + ": " + why)));
         return faults.stream().findFirst();
     }
 
-    private static void write(List<Path> rendered, OutriderOwnedRouterFile file, Optional<String> text)
+    private static void write(List<Path> outputs, OutriderOwnedRouterFile file, Optional<String> text)
             throws IOException {
-        for (Path beside : rendered) {
+        for (Path beside : outputs) {
             if (text.isPresent()) {
                 TraefikRouterFileWriter.keep(beside, file, text.get());
             } else {
@@ -155,7 +155,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
         }
     }
 
-    private static void write(PlannedProxyFiles.Authorities copy) throws IOException {
+    private static void write(PlannedProxyFiles.CaCopy copy) throws IOException {
         byte[] content = copy.pem().getBytes(StandardCharsets.US_ASCII);
         if (!Files.exists(copy.file()) || !Arrays.equals(Files.readAllBytes(copy.file()), content)) {
             try (AtomicFile.Pending pending = AtomicFile.prepare(copy.file(), content)) {
@@ -181,18 +181,18 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
             writing.write();
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(FileErrorMessages.words(failed));
+            return Optional.of(FileErrorMessages.describe(failed));
         }
     }
 
     @Override
-    public void keep(List<Path> rendered, OutriderOwnedRouters routers) throws IOException {
-        hand(() -> write(rendered, routers.file(), Optional.of(routers.text())));
+    public void keep(List<Path> outputs, OutriderOwnedRouters routers) throws IOException {
+        submit(() -> write(outputs, routers.file(), Optional.of(routers.text())));
     }
 
     @Override
-    public void remove(List<Path> rendered, OutriderOwnedRouterFile file) throws IOException {
-        hand(() -> write(rendered, file, Optional.empty()));
+    public void remove(List<Path> outputs, OutriderOwnedRouterFile file) throws IOException {
+        submit(() -> write(outputs, file, Optional.empty()));
     }
 
     /**
@@ -200,27 +200,27 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
      *
      * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
-    public void keepForTraefik(Path rendered, List<ProxyCertificate> certificates, int port) throws IOException {
-        hand(() -> TraefikCertificateFile.write(rendered, certificates, port));
+    public void keepForTraefik(Path output, List<ProxyCertificate> certificates, int port) throws IOException {
+        submit(() -> TraefikCertificateFile.write(output, certificates, port));
     }
 
     /** Removes Traefik's file of certificates. */
-    public void removeForTraefik(Path rendered) throws IOException {
-        hand(() -> Files.deleteIfExists(CertificatePaths.traefikFileBeside(rendered)));
+    public void removeForTraefik(Path output) throws IOException {
+        submit(() -> Files.deleteIfExists(CertificatePaths.traefikFileBeside(output)));
     }
 
     /** Makes HAProxy's directory of certificates hold exactly these. */
     public void keepForHaproxy(Path directory, List<ProxyCertificate> certificates) throws IOException {
-        hand(() -> HaproxyCertificateDirectory.write(directory, certificates));
+        submit(() -> HaproxyCertificateDirectory.write(directory, certificates));
     }
 
     /** Has this writer's thread write, and waits for it. */
-    private void hand(Writing writing) throws IOException {
+    private void submit(Writing writing) throws IOException {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
             writing.write();
             return true;
         });
-        handed.add(task);
+        submitted.add(task);
         if (closed) {
             task.cancel(false);
         }
@@ -241,8 +241,8 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
     }
 
     /** Returns why HAProxy's copy of {@code discovery.ca_file} cannot be written. */
-    public Optional<String> authoritiesFault() {
-        return authoritiesFault;
+    public Optional<String> caFault() {
+        return caFault;
     }
 
     @Override
@@ -271,6 +271,6 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
             notifyAll();
         }
         worker.close();
-        handed.forEach(task -> task.cancel(false));
+        submitted.forEach(task -> task.cancel(false));
     }
 }

@@ -24,33 +24,33 @@ final class TraefikCertificateFile {
      * Writes the file, unless Traefik could not read it. An unreadable file would make Traefik ignore the whole
      * directory.
      *
-     * @param rendered the file with Traefik's routers, beside which the certificates go
+     * @param output the file with Traefik's routers, beside which the certificates go
      * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
-    static void write(Path rendered, List<ProxyCertificate> certificates, int port) throws IOException {
-        Path file = CertificatePaths.traefikFileBeside(rendered);
+    static void write(Path output, List<ProxyCertificate> certificates, int port) throws IOException {
+        Path file = CertificatePaths.traefikFileBeside(output);
         if (certificates.isEmpty()) {
             // Delete the file: Traefik would refuse an empty list of certificates, and with it the whole directory.
             Files.deleteIfExists(file);
             return;
         }
-        PrivateKeyFilePermissions readers = PrivateKeyFilePermissions.beside(rendered);
-        Optional<Integer> stranger = readers.group().isPresent() ? Optional.empty() : otherUser(file, port);
-        if (stranger.isPresent()) {
+        PrivateKeyFilePermissions permissions = PrivateKeyFilePermissions.beside(output);
+        Optional<Integer> foreignUser = permissions.group().isPresent() ? Optional.empty() : otherUser(file, port);
+        if (foreignUser.isPresent()) {
             Files.deleteIfExists(file);
-            throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
+            throw new IOException("the proxy at port " + port + " runs as user " + foreignUser.get()
                     + ", who may not read the keys; assign " + file.getParent()
                     + " to that user's group, with mode 2750");
         }
         String text = text(certificates);
         // The errors are not passed on, since they could quote a key.
         if (!PrivateKeyFilePermissions.has(file, text)
-                && !DynamicConfigurationCheck.problemsOfOwn(file, text).isEmpty()) {
+                && !DynamicConfigurationCheck.errorsOfOwn(file, text).isEmpty()) {
             throw new IOException("the new certificate file was not written, because Traefik would refuse it"
                     + " (details are hidden, since they could contain a private key)");
         }
         StagingDirectory.makeBeside(file);
-        readers.write(file, text);
+        permissions.write(file, text);
     }
 
     /**
@@ -64,7 +64,7 @@ final class TraefikCertificateFile {
             return users.stream().anyMatch(user -> user == 0 || user.equals(owner))
                     ? Optional.empty()
                     : users.stream().findFirst();
-        } catch (IOException untold) {
+        } catch (IOException unreadable) {
             return Optional.empty();
         }
     }

@@ -29,29 +29,29 @@ final class TraefikRouterFileWriter {
      *
      * @throws IOException if it cannot be written, or Traefik would refuse the text; the file is then as it was
      */
-    static void keep(Path rendered, OutriderOwnedRouterFile kind, String text) throws IOException {
-        Path file = kind.beside(rendered);
+    static void keep(Path output, OutriderOwnedRouterFile kind, String text) throws IOException {
+        Path file = kind.beside(output);
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         if (Files.isReadable(file) && Arrays.equals(Files.readAllBytes(file), content)) {
             return;
         }
-        List<String> problems = DynamicConfigurationCheck.problemsOfOwn(file, text);
-        if (!problems.isEmpty()) {
-            throw new IOException("Traefik would refuse " + problems.getFirst());
+        List<String> errors = DynamicConfigurationCheck.errorsOfOwn(file, text);
+        if (!errors.isEmpty()) {
+            throw new IOException("Traefik would refuse " + errors.getFirst());
         }
         StagingDirectory.makeBeside(file);
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, content)) {
-            shareLike(rendered, pending.path());
+            shareLike(output, pending.path());
             pending.commit();
         }
     }
 
-    private static void shareLike(Path rendered, Path file) throws IOException {
+    private static void shareLike(Path output, Path file) throws IOException {
         Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));
-        if (Files.exists(rendered)) {
-            mode.retainAll(Files.getPosixFilePermissions(rendered));
+        if (Files.exists(output)) {
+            mode.retainAll(Files.getPosixFilePermissions(output));
             try {
-                Files.setAttribute(file, "unix:gid", Files.getAttribute(rendered, "unix:gid"));
+                Files.setAttribute(file, "unix:gid", Files.getAttribute(output, "unix:gid"));
             } catch (FileSystemException notMember) {
                 // Outrider is no member of the output's group, so the new file keeps Outrider's own.
             }
@@ -59,8 +59,8 @@ final class TraefikRouterFileWriter {
         Files.setPosixFilePermissions(file, mode);
     }
 
-    static void remove(Path rendered, OutriderOwnedRouterFile kind) throws IOException {
-        Path file = kind.beside(rendered);
+    static void remove(Path output, OutriderOwnedRouterFile kind) throws IOException {
+        Path file = kind.beside(output);
         if (Files.exists(file)) {
             Files.deleteIfExists(file);
         }

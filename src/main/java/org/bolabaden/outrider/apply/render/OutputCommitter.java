@@ -25,11 +25,11 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param stopped true when Outrider is stopping; then no check's result counts
  */
 record OutputCommitter(
-        OutputValidator checking,
-        ParallelValidateCommandRunner trials,
-        OutputWriter writing,
+        OutputValidator validator,
+        ParallelValidateCommandRunner validations,
+        OutputWriter writer,
         OutputStateStore store,
-        OutputStatusReporter reports,
+        OutputStatusReporter reporter,
         OutputRetryBackoff retries,
         InstantSource clock,
         BooleanSupplier stopped) {
@@ -68,7 +68,7 @@ record OutputCommitter(
      * an earlier update. Returns the files that were written.
      */
     List<WrittenOutput> commit(List<FileOverwriteDecision.Due> due, List<Template> templates) {
-        List<ValidateCommandExecution> resumed = trials.resumed();
+        List<ValidateCommandExecution> resumed = validations.resumed();
         if (due.isEmpty() && resumed.isEmpty()) {
             return List.of();
         }
@@ -76,16 +76,16 @@ record OutputCommitter(
         List<AtomicFile.Pending> left = new ArrayList<>(fresh.values());
         resumed.forEach(run -> left.add(run.file()));
         try {
-            Map<Template, List<String>> problems = checking.problems(candidates(resumed, fresh), standing(templates));
+            Map<Template, List<String>> problems = validator.problems(candidates(resumed, fresh), present(templates));
             if (stopped.getAsBoolean()) {
                 return List.of();
             }
             List<ValidateCommandExecution> all = begin(fresh, problems);
-            trials.await(all);
+            validations.await(all);
             all.addAll(resumed);
             List<WrittenOutput> written = new ArrayList<>();
             for (ValidateCommandExecution run : all) {
-                if (run.verdict().isDone()) {
+                if (run.result().isDone()) {
                     finish(run, problems.getOrDefault(run.template(), List.of()), written);
                 } else {
                     left.remove(run.file());
@@ -102,7 +102,7 @@ record OutputCommitter(
         Map<FileOverwriteDecision.Due, AtomicFile.Pending> pending = new LinkedHashMap<>();
         for (FileOverwriteDecision.Due next : due) {
             try {
-                pending.put(next, writing.prepare(next.text()));
+                pending.put(next, writer.prepare(next.text()));
             } catch (IOException fault) {
                 notWritten(next.text(), fault);
             }
@@ -117,7 +117,7 @@ record OutputCommitter(
         fresh.forEach((next, file) -> {
             List<String> against = problems.get(next.text().template());
             if (against == null) {
-                begun.add(trials.begin(next, file));
+                begun.add(validations.begin(next, file));
             } else {
                 reject(next.text(), against, attempt(next.text()));
             }
@@ -125,36 +125,36 @@ record OutputCommitter(
         return begun;
     }
 
-    private void finish(ValidateCommandExecution run, List<String> problems, List<WrittenOutput> written) {
+    private void finish(ValidateCommandExecution run, List<String> errors, List<WrittenOutput> written) {
         OutputText text = run.due().text();
-        if (!problems.isEmpty()) {
-            reject(text, problems, attempt(text));
+        if (!errors.isEmpty()) {
+            reject(text, errors, attempt(text));
             return;
         }
-        switch (run.verdict().join()) {
+        switch (run.result().join()) {
             case ValidateResult.Passed passed -> replace(run, written);
-            case ValidateResult.Refused refused -> reject(text, refused.problems(), attempt(text));
-            case ValidateResult.Hung hung -> reject(text, hung.problems(), hanging(run.template()));
+            case ValidateResult.Refused refused -> reject(text, refused.errors(), attempt(text));
+            case ValidateResult.Hung hung -> reject(text, hung.errors(), hanging(run.template()));
             case ValidateResult.Unknown stopping -> {}
         }
     }
 
     private void replace(ValidateCommandExecution run, List<WrittenOutput> written) {
         try {
-            written.add(writing.commit(run.due(), run.file()));
+            written.add(writer.commit(run.due(), run.file()));
         } catch (IOException fault) {
             notWritten(run.due().text(), fault);
         }
     }
 
     private void postpone(ValidateCommandExecution run) {
-        trials.adjourn(run);
+        validations.postpone(run);
         String reason = run.output() + ": its validate command ("
                 + run.template().validate().getFirst()
                 + ") is still checking the new file, for at most "
-                + trials.limit().toSeconds()
+                + validations.timeout().toSeconds()
                 + " s; the file stays as it is until then";
-        reports.finish(OutputUpdateResult.checking(run.template(), reason), clock.instant());
+        reporter.finish(OutputUpdateResult.checking(run.template(), reason), clock.instant());
     }
 
     private static List<CandidateOutput> candidates(
@@ -168,7 +168,7 @@ record OutputCommitter(
     /**
      * Returns the present files of the built-in templates, as context for the checks. Unreadable files are left out.
      */
-    private static List<CandidateOutput> standing(List<Template> templates) {
+    private static List<CandidateOutput> present(List<Template> templates) {
         List<CandidateOutput> candidates = new ArrayList<>();
         for (Template template : templates) {
             try {
@@ -184,20 +184,20 @@ record OutputCommitter(
         return candidates;
     }
 
-    private void reject(OutputText text, List<String> problems, String attempt) {
+    private void reject(OutputText text, List<String> errors, String attempt) {
         retries.failed(text.output(), attempt, clock.instant());
         String kept = store.reject(text)
                 .map(path -> "; the rejected configuration is kept as " + path)
                 .orElse("");
-        reports.finish(
+        reporter.finish(
                 OutputUpdateResult.rejected(
-                        text.template(), text.output() + ": stays as it is: " + ErrorText.joined(problems) + kept),
+                        text.template(), text.output() + ": stays as it is: " + ErrorText.joined(errors) + kept),
                 clock.instant());
     }
 
     private void notWritten(OutputText text, IOException fault) {
         retries.failed(text.output(), attempt(text), clock.instant());
-        reports.finish(
+        reporter.finish(
                 OutputUpdateResult.notWritten(text.template(), ErrorText.notWritten(text.output(), fault)),
                 clock.instant());
     }

@@ -27,7 +27,7 @@ final class OutputStatusReporter {
     private final RenderMetrics metrics;
     private final Map<Path, OutputStatus> statuses = new HashMap<>();
     private final Map<Path, Set<Event>> emitted = new HashMap<>();
-    private final Map<Path, OutputStatus.State> troubles = new HashMap<>();
+    private final Map<Path, OutputStatus.State> faults = new HashMap<>();
 
     // Other threads read these.
     private final Map<Path, Cause> ignoredReloads = new ConcurrentHashMap<>();
@@ -37,25 +37,25 @@ final class OutputStatusReporter {
         this.metrics = metrics;
     }
 
-    void finish(OutputUpdateResult finish, Instant now) {
-        Template template = finish.template();
-        metrics.count(template, finish.result());
+    void finish(OutputUpdateResult result, Instant now) {
+        Template template = result.template();
+        metrics.count(template, result.result());
         Optional<OutputStatus> before = Optional.ofNullable(statuses.get(template.output()));
-        boolean same = before.map(OutputStatus::state).equals(Optional.of(finish.state()));
+        boolean same = before.map(OutputStatus::state).equals(Optional.of(result.state()));
         Instant since = same ? before.map(OutputStatus::since).orElse(now) : now;
-        statuses.put(template.output(), new OutputStatus(template, finish.state(), finish.reason(), since));
-        switch (finish.state()) {
+        statuses.put(template.output(), new OutputStatus(template, result.state(), result.reason(), since));
+        switch (result.state()) {
             case LIVE -> {
                 emitted.remove(template.output());
-                Optional<OutputStatus.State> over = Optional.ofNullable(troubles.remove(template.output()));
-                finish.event()
-                        .or(() -> over.map(trouble -> recovery(template, trouble)))
+                Optional<OutputStatus.State> over = Optional.ofNullable(faults.remove(template.output()));
+                result.event()
+                        .or(() -> over.map(fault -> recovery(template, fault)))
                         .ifPresent(events::emit);
             }
             case CHECKING -> {}
             case PENDING, HELD, REJECTED, FAILED -> {
-                troubles.put(template.output(), finish.state());
-                finish.event().ifPresent(event -> once(template.output(), event));
+                faults.put(template.output(), result.state());
+                result.event().ifPresent(event -> once(template.output(), event));
             }
         }
     }
@@ -64,9 +64,9 @@ final class OutputStatusReporter {
      * Returns the event {@code output_recovered}, for an output whose fault ended without a write, as when the
      * operator reloaded the proxy or undid an edit.
      */
-    private static Event recovery(Template template, OutputStatus.State trouble) {
+    private static Event recovery(Template template, OutputStatus.State fault) {
         String how =
-                switch (trouble) {
+                switch (fault) {
                     case PENDING -> "the proxy has loaded this file now";
                     case HELD -> "matches the template again, and is kept up to date";
                     case REJECTED, FAILED, CHECKING, LIVE -> "the file is up to date, so nothing was written";
@@ -105,8 +105,8 @@ final class OutputStatusReporter {
     }
 
     /** Returns true if the output has a reported fault, or has no status yet. */
-    boolean troubled(Template template) {
-        return !statuses.containsKey(template.output()) || troubles.containsKey(template.output());
+    boolean hasFault(Template template) {
+        return !statuses.containsKey(template.output()) || faults.containsKey(template.output());
     }
 
     /** Emits the event, unless it was already emitted since the output was last live. */
@@ -137,7 +137,7 @@ final class OutputStatusReporter {
         templates.forEach(template -> outputs.add(template.output()));
         statuses.keySet().retainAll(outputs);
         emitted.keySet().retainAll(outputs);
-        troubles.keySet().retainAll(outputs);
+        faults.keySet().retainAll(outputs);
         ignoredReloads.keySet().retainAll(outputs);
         return templates.stream().flatMap(template -> status(template).stream()).toList();
     }

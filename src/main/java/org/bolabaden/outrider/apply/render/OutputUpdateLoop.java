@@ -45,7 +45,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
     private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
 
-    private final OutputUpdater outputs;
+    private final OutputUpdater updater;
     private final EventSink events;
     private final Preceding preceding;
     private final LongConsumer delivered;
@@ -60,8 +60,8 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     private final FaultTracker<String> loginFaults = new FaultTracker<>();
 
     // The fields below are guarded by the lock.
-    private @Nullable Wanted desired;
-    private RenderSchedule pace =
+    private @Nullable Input input;
+    private RenderSchedule schedule =
             new RenderSchedule(System.nanoTime(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
     private boolean forced;
     private List<CompletableFuture<List<OutputStatus>>> waiting = new ArrayList<>();
@@ -73,9 +73,9 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      * @param undecided whether a backend waits for its first check
      * @param awaitsNodes true if the routes of some other node are not known yet
      */
-    public record Wanted(
+    public record Input(
             NodeSettings settings, String registryVersion, Plan plan, boolean undecided, boolean awaitsNodes) {
-        public boolean sameConfiguration(@Nullable Wanted other) {
+        public boolean sameConfiguration(@Nullable Input other) {
             return other != null && settings.equals(other.settings) && registryVersion.equals(other.registryVersion);
         }
 
@@ -84,14 +84,14 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         }
 
         /** Returns false if a copy has come or gone. Only Traefik's file can take its clients elsewhere. */
-        boolean sameCopies(@Nullable Wanted other) {
+        boolean sameCopies(@Nullable Input other) {
             return other != null && absentCopies().equals(other.absentCopies());
         }
 
         /**
          * Returns true if this node's own copy has just become absent. Its clients fail until Traefik has the new file.
          */
-        boolean losesOwnCopy(@Nullable Wanted before) {
+        boolean losesOwnCopy(@Nullable Input before) {
             return before != null
                     && !Set.copyOf(before.absentCopies())
                             .containsAll(absentCopies().stream()
@@ -109,7 +109,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
                     .toList();
         }
 
-        public boolean samePrimaries(@Nullable Wanted other) {
+        public boolean samePrimaries(@Nullable Input other) {
             return other != null && plan.primaries().equals(other.plan.primaries());
         }
     }
@@ -121,7 +121,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         void await(long plan) throws InterruptedException;
     }
 
-    private record Round(Wanted desired, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
+    private record Round(Input input, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
         OutputUpdater.Mode mode() {
             return forced
                     ? OutputUpdater.Mode.FORCE
@@ -137,17 +137,18 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      * @param routerPlanner the Traefik on this node, which also has routers from other sources
      */
     public OutputUpdateLoop(
-            OutputUpdater outputs,
+            OutputUpdater updater,
             EventSink events,
             Preceding preceding,
             LongConsumer delivered,
             RouterPlanner routerPlanner) {
         this.preceding = preceding;
         this.routerPlanner = routerPlanner;
-        this.outputs = outputs;
+        this.updater = updater;
         this.events = events;
         this.delivered = delivered;
-        this.worker = new PeriodicWorker("outputs", MAX_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
+        this.worker =
+                new PeriodicWorker("outputs", MAX_ROUND, Duration.ZERO, FOR_THE_ROUND, this::iterate, this::onFault);
     }
 
     @Override
@@ -156,18 +157,18 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     /** Sets the inputs for the next rendering. Never blocks. */
-    public void submit(Wanted next) {
+    public void submit(Input next) {
         locked(() -> {
             long now = System.nanoTime();
             boolean configured =
-                    !next.sameConfiguration(desired) || !next.samePrimaries(desired) || !next.sameCopies(desired);
-            pace = pace.wanted(configured, next.undecided(), now)
+                    !next.sameConfiguration(input) || !next.samePrimaries(input) || !next.sameCopies(input);
+            schedule = schedule.submitted(configured, next.undecided(), now)
                     .awaiting(next.awaitsNodes())
                     .among(next.plan().services().size());
-            if (next.losesOwnCopy(desired)) {
-                pace = pace.urgent(now);
+            if (next.losesOwnCopy(input)) {
+                schedule = schedule.urgent(now);
             }
-            desired = next;
+            input = next;
         });
     }
 
@@ -175,8 +176,8 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      * Asks for the files to be rendered at once, after a change that no plan shows, such as an edited template. Never
      * blocks.
      */
-    public void look() {
-        locked(() -> pace = pace.at(System.nanoTime()));
+    public void renderSoon() {
+        locked(() -> schedule = schedule.at(System.nanoTime()));
     }
 
     /**
@@ -189,7 +190,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         locked(() -> {
             forced |= force;
             waiting.add(done);
-            pace = pace.at(System.nanoTime());
+            schedule = schedule.at(System.nanoTime());
         });
         return done;
     }
@@ -204,7 +205,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         return settings.templates().stream()
                 .map(NodeSettings.Template::input)
                 .filter(input -> !input.startsWith(NodeSettings.Template.BUILTIN))
-                .flatMap(input -> Stream.concat(Stream.of(Path.of(input)), outputs.included(input).stream()));
+                .flatMap(input -> Stream.concat(Stream.of(Path.of(input)), updater.included(input).stream()));
     }
 
     /** Returns the status of each output. */
@@ -235,24 +236,24 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
         worker.wake();
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         Round round;
         synchronized (lock) {
-            long left = pace.due() - System.nanoTime();
-            if (desired == null || left > 0) {
-                return desired == null ? RenderSchedule.COMPARING : Duration.ofNanos(left);
+            long left = schedule.due() - System.nanoTime();
+            if (input == null || left > 0) {
+                return input == null ? RenderSchedule.COMPARE_INTERVAL : Duration.ofNanos(left);
             }
-            round = new Round(desired, forced, waiting);
+            round = new Round(input, forced, waiting);
             forced = false;
             waiting = new ArrayList<>();
-            pace = pace.ran(System.nanoTime());
+            schedule = schedule.ran(System.nanoTime());
         }
-        preceding.await(round.desired().plan().sequence());
+        preceding.await(round.input().plan().sequence());
         render(round);
         return Duration.ZERO;
     }
 
-    private void reportLoginFaults(Wanted now) {
+    private void reportLoginFaults(Input now) {
         List<String> faults = BasicAuthFile.faultsOf(now.services(), now.settings());
         loginFaults
                 .update(faults)
@@ -262,24 +263,24 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
 
     private void render(Round round) {
         try {
-            reportLoginFaults(round.desired());
-            statuses.set(outputs.apply(
-                    round.desired().settings().templates(),
+            reportLoginFaults(round.input());
+            statuses.set(updater.apply(
+                    round.input().settings().templates(),
                     TemplateModelBuilder.of(
-                            round.desired().settings(),
-                            round.desired().registryVersion(),
-                            round.desired().plan(),
+                            round.input().settings(),
+                            round.input().registryVersion(),
+                            round.input().plan(),
                             routerPlanner,
                             models),
                     round.mode()));
-            if (outputs.isUnfinished()) {
-                locked(() -> pace = pace.wanted(false, pace.undecided(), System.nanoTime()));
+            if (updater.isUnfinished()) {
+                locked(() -> schedule = schedule.submitted(false, schedule.undecided(), System.nanoTime()));
             }
             if (statuses.get().stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
-                delivered.accept(round.desired().plan().sequence());
+                delivered.accept(round.input().plan().sequence());
             }
             catchAlls = routerPlanner.catchAlls(
-                    round.desired().settings(), round.desired().services());
+                    round.input().settings(), round.input().services());
             round.waiting().forEach(done -> done.complete(statuses.get()));
         } catch (RuntimeException | Error fault) {
             round.waiting().forEach(done -> done.completeExceptionally(fault));
@@ -292,7 +293,7 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      * runs as usual.
      */
     private void onFault(Throwable fault) {
-        String at = outputs.inProgress().map(output -> output + ": ").orElse("");
+        String at = updater.inProgress().map(output -> output + ": ").orElse("");
         events.emit(Event.error("outputs_fault").reason(at + fault));
     }
 
@@ -303,13 +304,13 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     @Override
     public void close() {
         worker.stop(FOR_THE_ROUND);
-        outputs.close();
+        updater.close();
         // The thread is never interrupted, because it could then not put back a file that a proxy refuses.
         worker.stop(WITHOUT_COMMANDS);
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        return Stream.concat(outputs.causes(now).stream(), catchAlls.stream()).toList();
+        return Stream.concat(updater.causes(now).stream(), catchAlls.stream()).toList();
     }
 }

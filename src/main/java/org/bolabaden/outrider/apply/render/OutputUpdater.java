@@ -42,27 +42,27 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  * thread must not be interrupted, because it could then not put back a file that a proxy refuses.
  */
 public final class OutputUpdater implements AutoCloseable {
-    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
     private static final String RENDERING = "rendering ";
 
     private final Renderer renderer;
     private final OutputStateStore store;
     private final InstantSource clock;
     private final OutputRetryBackoff retries = new OutputRetryBackoff();
-    private final OutputStatusReporter reports;
-    private final OutputValidator checking;
+    private final OutputStatusReporter reporter;
+    private final OutputValidator validator;
     private final List<DiagnosticsProvider> causeSources;
     private volatile List<Template> current = List.of();
-    private final UserConfigSectionsMerger completing;
-    private final RenderDryRun previewing;
+    private final UserConfigSectionsMerger merger;
+    private final RenderDryRun dryRun;
     private final ProcessRunner runner;
     private final ParallelValidateCommandRunner validations;
-    private final OutputWriter writing;
-    private final OutputCommitter committing;
-    private final ProxyReloadCoordinator reloading;
-    private final RenderCache renderings;
-    private final WorldReadableSecretsReporter exposed;
-    private final SocketlessHaproxyReloadPolicy steering;
+    private final OutputWriter writer;
+    private final OutputCommitter committer;
+    private final ProxyReloadCoordinator reloadCoordinator;
+    private final RenderCache cache;
+    private final WorldReadableSecretsReporter secretsReporter;
+    private final SocketlessHaproxyReloadPolicy reloadPolicy;
 
     /** How an update treats outputs that a user has edited. */
     public enum Mode {
@@ -83,7 +83,7 @@ public final class OutputUpdater implements AutoCloseable {
      * @param checks the check for each proxy; an output without one is checked by the user's command alone
      * @param reloads the reload for each proxy; a proxy without one is reloaded by the user's command
      * @param runner runs the user's commands, and is closed with the updater
-     * @param lateVerdict asks for another round; it is run, on any thread, at the end of a validate command that
+     * @param onLateResult asks for another round; it is run, on any thread, at the end of a validate command that
      *     outlasted its round
      */
     public OutputUpdater(
@@ -92,7 +92,7 @@ public final class OutputUpdater implements AutoCloseable {
             Map<ProxyKind, OutputCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner runner,
-            Runnable lateVerdict,
+            Runnable onLateResult,
             EventSink events,
             RenderMetrics metrics) {
         this(
@@ -101,17 +101,17 @@ public final class OutputUpdater implements AutoCloseable {
                 checks,
                 reloads,
                 runner,
-                lateVerdict,
+                onLateResult,
                 events,
                 metrics,
                 InstantSource.system(),
-                COMMAND_LIMIT);
+                COMMAND_TIMEOUT);
     }
 
     /**
      * Creates the updater with the given clock and time limit.
      *
-     * @param limit the time after which the user's commands are killed
+     * @param timeout the time after which the user's commands are killed
      */
     OutputUpdater(
             Renderer renderer,
@@ -119,32 +119,32 @@ public final class OutputUpdater implements AutoCloseable {
             Map<ProxyKind, OutputCheck> checks,
             Map<ProxyKind, ReloadStrategy> reloads,
             ProcessRunner runner,
-            Runnable lateVerdict,
+            Runnable onLateResult,
             EventSink events,
             RenderMetrics metrics,
             InstantSource clock,
-            Duration limit) {
+            Duration timeout) {
         this.renderer = renderer;
-        this.renderings = new RenderCache(renderer);
-        this.steering = new SocketlessHaproxyReloadPolicy(clock);
+        this.cache = new RenderCache(renderer);
+        this.reloadPolicy = new SocketlessHaproxyReloadPolicy(clock);
         this.store = store;
         this.clock = clock;
-        this.reports = new OutputStatusReporter(events, metrics);
-        this.exposed = new WorldReadableSecretsReporter(events);
+        this.reporter = new OutputStatusReporter(events, metrics);
+        this.secretsReporter = new WorldReadableSecretsReporter(events);
         this.runner = runner;
-        this.checking = new OutputValidator(checks);
+        this.validator = new OutputValidator(checks);
         this.causeSources = checks.values().stream()
                 .flatMap(check -> check instanceof DiagnosticsProvider source ? Stream.of(source) : Stream.empty())
                 .toList();
-        ValidateCommand validation = new ValidateCommand(runner, limit);
-        this.completing = new UserConfigSectionsMerger(store, checking);
-        this.previewing = new RenderDryRun(renderer, store, completing, checking, validation);
-        this.validations = new ParallelValidateCommandRunner(validation, lateVerdict);
-        this.writing = new OutputWriter(store, reports, clock);
-        this.committing =
-                new OutputCommitter(checking, validations, writing, store, reports, retries, clock, runner::stopped);
-        this.reloading = new ProxyReloadCoordinator(
-                reloads, new ReloadCommandRunner(runner, limit), writing, store, reports, retries, clock);
+        ValidateCommand command = new ValidateCommand(runner, timeout);
+        this.merger = new UserConfigSectionsMerger(store, validator);
+        this.dryRun = new RenderDryRun(renderer, store, merger, validator, command);
+        this.validations = new ParallelValidateCommandRunner(command, onLateResult);
+        this.writer = new OutputWriter(store, reporter, clock);
+        this.committer =
+                new OutputCommitter(validator, validations, writer, store, reporter, retries, clock, runner::stopped);
+        this.reloadCoordinator = new ProxyReloadCoordinator(
+                reloads, new ReloadCommandRunner(runner, timeout), writer, store, reporter, retries, clock);
     }
 
     /**
@@ -160,45 +160,47 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     private List<OutputStatus> round(List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
-        List<WrittenOutput> standing = new ArrayList<>();
+        List<WrittenOutput> present = new ArrayList<>();
         List<WrittenOutput> committed = new ArrayList<>();
         Map<Template, TemplateModel> used = new HashMap<>();
         validations.retain(templates);
-        renderings.retain(templates);
-        steering.begin(templates);
-        boolean byReload = reloading.carriesStates(templates);
+        cache.retain(templates);
+        reloadPolicy.begin(templates);
+        boolean byReload = reloadCoordinator.carriesStates(templates);
         for (List<Template> batch : OutputCommitter.batches(templates)) {
             List<FileOverwriteDecision.Due> due = new ArrayList<>();
             for (Template template : batch) {
                 current = List.of(template);
                 if (!validations.pending(template)) {
                     decide(template, used.computeIfAbsent(template, models), mode, byReload)
-                            .ifPresent(action -> take(action, standing, due));
+                            .ifPresent(decision -> take(decision, present, due));
                 }
             }
             current = due.stream().map(next -> next.text().template()).toList();
-            committed.addAll(committing.commit(due, templates));
+            committed.addAll(committer.commit(due, templates));
         }
-        steering.wrote(committed);
-        standing.addAll(committed);
-        current = standing.stream()
+        reloadPolicy.wrote(committed);
+        present.addAll(committed);
+        current = present.stream()
                 .filter(WrittenOutput::needsReload)
                 .map(WrittenOutput::template)
                 .toList();
-        reloading.reload(standing, templates);
-        standing.forEach(written -> exposed.look(written.text(), used.computeIfAbsent(written.template(), models)));
+        reloadCoordinator.reload(present, templates);
+        present.forEach(
+                written -> secretsReporter.check(written.text(), used.computeIfAbsent(written.template(), models)));
         for (Template template : templates) {
             current = List.of(template);
             restore(template);
         }
         current = List.of();
         retries.retain(templates.stream().map(Template::output).collect(Collectors.toSet()));
-        return reports.statuses(templates);
+        return reporter.statuses(templates);
     }
 
-    private void take(FileOverwriteDecision action, List<WrittenOutput> standing, List<FileOverwriteDecision.Due> due) {
-        switch (action) {
-            case FileOverwriteDecision.Settled settled -> standing.add(settled(settled));
+    private void take(
+            FileOverwriteDecision decision, List<WrittenOutput> present, List<FileOverwriteDecision.Due> due) {
+        switch (decision) {
+            case FileOverwriteDecision.Settled settled -> present.add(settled(settled));
             case FileOverwriteDecision.Due next -> due.add(next);
             case FileOverwriteDecision.Held held -> hold(held);
         }
@@ -206,7 +208,7 @@ public final class OutputUpdater implements AutoCloseable {
 
     /** Returns true if the last update has put a change off, to spare HAProxy a reload. */
     synchronized boolean isUnfinished() {
-        return steering.isUnfinished();
+        return reloadPolicy.isUnfinished();
     }
 
     /** The files that a template included when it was last rendered, and those that it did not find. Thread-safe. */
@@ -227,7 +229,7 @@ public final class OutputUpdater implements AutoCloseable {
 
     /** Returns the texts that an update of the outputs would write, with their errors. It changes nothing. */
     public List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
-        return previewing.preview(templates, models);
+        return dryRun.preview(templates, models);
     }
 
     /**
@@ -241,23 +243,25 @@ public final class OutputUpdater implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            Optional<FileContent> file = renderings.onDisk(template);
-            OutputState known = store.record(output);
-            OutputState state = completing.withUsersEdit(template, known, file);
-            TemplateModel whole = completing.complete(template, model, file, mode == Mode.FORCE);
-            OutputText text = renderings.of(template, whole, state, file);
+            Optional<FileContent> file = cache.onDisk(template);
+            OutputState known = store.state(output);
+            OutputState state = merger.withUsersEdit(template, known, file);
+            TemplateModel whole = merger.complete(template, model, file, mode == Mode.FORCE);
+            OutputText text = cache.of(template, whole, state, file);
             OutputText outputText = byReload ? text.withoutSocket() : text;
-            FileOverwriteDecision action = FileOverwriteDecision.of(
-                    outputText, state, file, mode == Mode.FORCE, disk -> checking.lost(outputText, disk));
-            if (!state.equals(known) && action instanceof FileOverwriteDecision.Settled) {
+            FileOverwriteDecision decision = FileOverwriteDecision.of(
+                    outputText, state, file, mode == Mode.FORCE, disk -> validator.lost(outputText, disk));
+            if (!state.equals(known) && decision instanceof FileOverwriteDecision.Settled) {
                 // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
-                action = new FileOverwriteDecision.Due(outputText, state, file, FileOverwriteDecision.Origin.US);
+                decision = new FileOverwriteDecision.Due(outputText, state, file, FileOverwriteDecision.Origin.US);
             }
-            boolean tooSoon = action instanceof FileOverwriteDecision.Due && mode != Mode.FORCE && waits(outputText);
+            boolean tooSoon = decision instanceof FileOverwriteDecision.Due && mode != Mode.FORCE && waits(outputText);
             if (tooSoon) {
                 return Optional.empty();
             }
-            return outputText.byReload() ? steering.adapt(action, whole, mode != Mode.NORMAL) : Optional.of(action);
+            return outputText.byReload()
+                    ? reloadPolicy.adapt(decision, whole, mode != Mode.NORMAL)
+                    : Optional.of(decision);
         } catch (TemplateException error) {
             if (error.runaway()) {
                 retries.failed(output, rendering(template, model), clock.instant());
@@ -265,7 +269,7 @@ public final class OutputUpdater implements AutoCloseable {
             finish(OutputUpdateResult.rejected(template, error.getMessage() + "; " + output + " stays as it is"));
         } catch (IOException unreadable) {
             finish(OutputUpdateResult.notWritten(
-                    template, output + ": the existing file cannot be read: " + ErrorText.words(unreadable)));
+                    template, output + ": the existing file cannot be read: " + ErrorText.reason(unreadable)));
         }
         return Optional.empty();
     }
@@ -302,7 +306,7 @@ public final class OutputUpdater implements AutoCloseable {
     }
 
     private void hold(FileOverwriteDecision.Held held) {
-        writing.hold(held);
+        writer.hold(held);
         finish(OutputUpdateResult.held(held));
     }
 
@@ -311,7 +315,7 @@ public final class OutputUpdater implements AutoCloseable {
      * last good text is better than none.
      */
     private void restore(Template template) {
-        boolean refused = reports.status(template)
+        boolean refused = reporter.status(template)
                 .map(status ->
                         status.state() == OutputStatus.State.REJECTED || status.state() == OutputStatus.State.FAILED)
                 .orElse(false);
@@ -320,13 +324,13 @@ public final class OutputUpdater implements AutoCloseable {
         }
         Path output = template.output();
         try {
-            writing.restore(template)
-                    .ifPresent(from -> reports.once(
+            writer.restore(template)
+                    .ifPresent(from -> reporter.once(
                             output,
                             Event.warn("output_restored")
                                     .reason(output + ": was missing; restored the last good content from " + from)));
         } catch (IOException fault) {
-            reports.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
+            reporter.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
         }
     }
 
@@ -351,8 +355,8 @@ public final class OutputUpdater implements AutoCloseable {
         runner.close();
     }
 
-    private void finish(OutputUpdateResult finish) {
-        reports.finish(finish, clock.instant());
+    private void finish(OutputUpdateResult result) {
+        reporter.finish(result, clock.instant());
     }
 
     /**
@@ -360,7 +364,7 @@ public final class OutputUpdater implements AutoCloseable {
      * Thread-safe.
      */
     List<Cause> causes(Instant now) {
-        return Stream.concat(causeSources.stream().flatMap(source -> source.causes(now).stream()), reports.notes())
+        return Stream.concat(causeSources.stream().flatMap(source -> source.causes(now).stream()), reporter.notes())
                 .toList();
     }
 }

@@ -34,14 +34,14 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
      * Checks the candidates.
      *
      * @param changed the candidates that are to be written
-     * @param standing the present files, to which the candidates may refer
+     * @param present the present files, to which the candidates may refer
      * @return the errors by template; a template without an entry has passed
      */
-    Map<Template, List<String>> problems(List<CandidateOutput> changed, List<CandidateOutput> standing) {
+    Map<Template, List<String>> problems(List<CandidateOutput> changed, List<CandidateOutput> present) {
         Map<Template, List<String>> problems = new HashMap<>();
         for (ProxyKind proxy : ProxyKind.values()) {
-            problems.putAll(problems(of(proxy), readTogether(proxy, changed), readTogether(proxy, standing)));
-            problems.putAll(ownProblems(of(proxy), own(proxy, changed), readTogether(proxy, standing)));
+            problems.putAll(problems(of(proxy), readTogether(proxy, changed), readTogether(proxy, present)));
+            problems.putAll(ownErrors(of(proxy), own(proxy, changed), readTogether(proxy, present)));
         }
         return problems;
     }
@@ -58,8 +58,8 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
      * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
      * user's own sections.
      */
-    TemplateModel complete(Template template, TemplateModel model, PreviousOutput earlier) {
-        return of(ProxyKind.of(template)).complete(model, earlier);
+    TemplateModel complete(Template template, TemplateModel model, PreviousOutput previous) {
+        return of(ProxyKind.of(template)).complete(model, previous);
     }
 
     /** Returns true if a file differs from the text that Outrider wrote only in the user's part. */
@@ -93,14 +93,14 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
      * Checks the files rendered from the user's own templates. A file passes if it is valid alone or together with the
      * present files, since it is not known which way the user's proxy reads it.
      */
-    private static Map<Template, List<String>> ownProblems(
-            OutputCheck check, List<CandidateOutput> own, List<CandidateOutput> standing) {
+    private static Map<Template, List<String>> ownErrors(
+            OutputCheck check, List<CandidateOutput> own, List<CandidateOutput> present) {
         Map<Template, List<String>> problems = new HashMap<>();
         for (CandidateOutput candidate : own) {
             List<String> alone = run(check, List.of(candidate), List.of());
             boolean fits = alone.isEmpty()
-                    || (!standing.isEmpty()
-                            && run(check, List.of(candidate), standing).isEmpty());
+                    || (!present.isEmpty()
+                            && run(check, List.of(candidate), present).isEmpty());
             if (!fits) {
                 problems.put(candidate.template(), alone);
             }
@@ -118,8 +118,8 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
     }
 
     private static Map<Template, List<String>> problems(
-            OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> standing) {
-        List<String> together = run(check, changed, standing);
+            OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> present) {
+        List<String> together = run(check, changed, present);
         if (together.isEmpty()) {
             return Map.of();
         }
@@ -127,28 +127,28 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
         // One bad file must not hold back the good ones, so each is checked alone with the unchanged files.
         List<CandidateOutput> good = new ArrayList<>();
         for (CandidateOutput candidate : changed) {
-            List<String> alone = changed.size() == 1 ? together : run(check, List.of(candidate), standing);
+            List<String> alone = changed.size() == 1 ? together : run(check, List.of(candidate), present);
             if (alone.isEmpty()) {
                 good.add(candidate);
             } else {
                 problems.put(candidate.template(), alone);
             }
         }
-        List<String> rest = good.size() == changed.size() ? together : run(check, good, standing);
+        List<String> rest = good.size() == changed.size() ? together : run(check, good, present);
         if (!rest.isEmpty()) {
             good.forEach(candidate -> problems.put(candidate.template(), rest));
         }
         return problems;
     }
 
-    private static List<String> run(OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> standing) {
+    private static List<String> run(OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> present) {
         if (changed.isEmpty()) {
             return List.of();
         }
         Set<Template> replaced = changed.stream().map(CandidateOutput::template).collect(Collectors.toSet());
         List<CandidateOutput> whole = Stream.concat(
-                        changed.stream(), standing.stream().filter(file -> !replaced.contains(file.template())))
+                        changed.stream(), present.stream().filter(file -> !replaced.contains(file.template())))
                 .toList();
-        return CandidateOutput.settledPlaces(check.problems(whole), changed);
+        return CandidateOutput.settledPlaces(check.errors(whole), changed);
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.observe.Event;
 /**
  * Replaces output files, and undoes a replacement. Content that Outrider did not write is saved in the history first.
  */
-record OutputWriter(OutputStateStore store, OutputStatusReporter reports, InstantSource clock) {
+record OutputWriter(OutputStateStore store, OutputStatusReporter reporter, InstantSource clock) {
     AtomicFile.Pending prepare(OutputText next) throws IOException {
         return prepare(next.template(), FileContent.of(next.text()));
     }
@@ -70,12 +70,12 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
                 .map(copy -> "kept as " + copy)
                 .orElse("not kept, because state_dir cannot be written");
         if (due.origin() == FileOverwriteDecision.Origin.PREDECESSOR) {
-            reports.once(
+            reporter.once(
                     output,
                     Event.info("output_adopted")
                             .reason(output + ": is written by Outrider from now on; its previous content is " + where));
         } else {
-            reports.once(
+            reporter.once(
                     output,
                     Event.warn("output_overwritten")
                             .reason(output + ": was edited by hand and is overwritten as asked; the edit is " + where));
@@ -136,7 +136,7 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reports, Instan
         if (Files.exists(output)) {
             return Optional.empty();
         }
-        OutputState state = store.record(output);
+        OutputState state = store.state(output);
         Optional<OutputStateStore.Kept> good = store.newest(output, state, OutputHistoryEntry::ours);
         if (good.isPresent()) {
             replace(template, good.get().content());

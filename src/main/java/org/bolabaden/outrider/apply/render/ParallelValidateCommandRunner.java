@@ -33,8 +33,8 @@ final class ParallelValidateCommandRunner {
     // much.
     private static final Duration ROUND_WAIT = Duration.ofSeconds(1);
 
-    private final ValidateCommand validation;
-    private final Runnable lateVerdict;
+    private final ValidateCommand command;
+    private final Runnable onLateResult;
     private final Map<Path, ValidateCommandExecution> postponed = new LinkedHashMap<>();
     // The output files whose validate command was slow the last time. A rendering does not wait for these.
     private final Set<Path> slow = ConcurrentHashMap.newKeySet();
@@ -42,18 +42,17 @@ final class ParallelValidateCommandRunner {
     /**
      * Creates the runner without starting a command.
      *
-     * @param lateVerdict is run, on any thread, when a postponed command has its result
+     * @param onLateResult is run, on any thread, when a postponed command has its result
      */
-    ParallelValidateCommandRunner(ValidateCommand validation, Runnable lateVerdict) {
-        this.validation = validation;
-        this.lateVerdict = lateVerdict;
+    ParallelValidateCommandRunner(ValidateCommand command, Runnable onLateResult) {
+        this.command = command;
+        this.onLateResult = onLateResult;
     }
 
     ValidateCommandExecution begin(FileOverwriteDecision.Due due, AtomicFile.Pending file) {
         Deadline roundEnds = Deadline.after(ROUND_WAIT);
         Path output = due.text().output();
-        CompletableFuture<ValidateResult> verdict = validation
-                .begin(ValidateCommandExecution.candidate(due, file))
+        CompletableFuture<ValidateResult> result = command.begin(ValidateCommandExecution.candidate(due, file))
                 .whenComplete((found, fault) -> {
                     if (roundEnds.hasPassed()) {
                         slow.add(output);
@@ -61,17 +60,17 @@ final class ParallelValidateCommandRunner {
                         slow.remove(output);
                     }
                 });
-        return new ValidateCommandExecution(due, file, verdict);
+        return new ValidateCommandExecution(due, file, result);
     }
 
     /** Waits a moment for the results of the validate commands. */
     void await(List<ValidateCommandExecution> runs) {
-        CompletableFuture<?>[] verdicts = runs.stream()
+        CompletableFuture<?>[] results = runs.stream()
                 .filter(run -> !slow.contains(run.output()))
-                .map(ValidateCommandExecution::verdict)
+                .map(ValidateCommandExecution::result)
                 .toArray(CompletableFuture<?>[]::new);
         try {
-            CompletableFuture.allOf(verdicts).get(ROUND_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(results).get(ROUND_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException ignored) {
             // Nothing to do here: the caller checks each validate command for being unfinished or failed.
         } catch (InterruptedException interrupted) {
@@ -83,9 +82,9 @@ final class ParallelValidateCommandRunner {
      * Postpones a validate command that is still running, so that a later rendering uses its result. The temporary file
      * that it checks is kept.
      */
-    void adjourn(ValidateCommandExecution run) {
+    void postpone(ValidateCommandExecution run) {
         postponed.put(run.output(), run);
-        var _ = run.verdict().whenComplete((found, fault) -> lateVerdict.run());
+        var _ = run.result().whenComplete((found, fault) -> onLateResult.run());
     }
 
     /**
@@ -100,7 +99,7 @@ final class ParallelValidateCommandRunner {
     List<ValidateCommandExecution> resumed() {
         List<ValidateCommandExecution> ended = new ArrayList<>();
         for (ValidateCommandExecution run : List.copyOf(postponed.values())) {
-            if (run.verdict().isDone()) {
+            if (run.result().isDone()) {
                 postponed.remove(run.output());
                 ended.add(run);
             }
@@ -126,7 +125,7 @@ final class ParallelValidateCommandRunner {
     void awaitAll() {
         try {
             CompletableFuture.allOf(postponed.values().stream()
-                            .map(ValidateCommandExecution::verdict)
+                            .map(ValidateCommandExecution::result)
                             .toArray(CompletableFuture<?>[]::new))
                     .join();
         } catch (CompletionException fault) {
@@ -138,8 +137,8 @@ final class ParallelValidateCommandRunner {
         return !postponed.isEmpty();
     }
 
-    Duration limit() {
-        return validation.limit();
+    Duration timeout() {
+        return command.timeout();
     }
 
     static void discard(AtomicFile.Pending file) {

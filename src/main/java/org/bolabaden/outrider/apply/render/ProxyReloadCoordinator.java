@@ -27,9 +27,9 @@ import org.bolabaden.outrider.support.observe.Event;
 record ProxyReloadCoordinator(
         Map<ProxyKind, ReloadStrategy> reloads,
         ReloadStrategy byCommand,
-        OutputWriter writing,
+        OutputWriter writer,
         OutputStateStore store,
-        OutputStatusReporter reports,
+        OutputStatusReporter reporter,
         OutputRetryBackoff retries,
         InstantSource clock) {
     private static final int MAX_NAMED = 5;
@@ -88,7 +88,7 @@ record ProxyReloadCoordinator(
     }
 
     private void reload(List<WrittenOutput> group, Optional<Template> forHaproxy) {
-        if (group.stream().noneMatch(this::asks)) {
+        if (group.stream().noneMatch(this::isReloadDue)) {
             group.forEach(this::stay);
             return;
         }
@@ -124,7 +124,7 @@ record ProxyReloadCoordinator(
         }
     }
 
-    private boolean asks(WrittenOutput output) {
+    private boolean isReloadDue(WrittenOutput output) {
         return output.needsReload() && !retries.waits(output.text().output(), pending(output.text()), clock.instant());
     }
 
@@ -153,7 +153,7 @@ record ProxyReloadCoordinator(
         Path path = output.text().output();
         remember(output, output.after().live(Optional.of(output.text().mark())));
         retries.passed(path);
-        reports.reloadWorks(output.template());
+        reporter.reloadWorks(output.template());
         reportLive(output, took);
     }
 
@@ -162,13 +162,13 @@ record ProxyReloadCoordinator(
         remember(output, output.after());
         retries.failed(output.text().output(), pending(output.text()), clock.instant());
         reportLive(output, Optional.empty());
-        reports.reloadIgnored(output.template(), failure, clock.instant());
+        reporter.reloadIgnored(output.template(), failure, clock.instant());
     }
 
     private void reportLive(WrittenOutput output, Optional<Duration> took) {
         Path path = output.text().output();
-        boolean troubled = reports.troubled(output.template());
-        if (troubled) {
+        boolean hadFault = reporter.hasFault(output.template());
+        if (hadFault) {
             store.accept(path);
         }
         List<String> missing = missing(output);
@@ -176,14 +176,14 @@ record ProxyReloadCoordinator(
             notRun(output, missing);
             return;
         }
-        if (output.now() && (output.isRestructured() || troubled)) {
+        if (output.now() && (output.isRestructured() || hadFault)) {
             Event event = Event.info("output_written").reason(path + ": " + output.summary());
-            reports.finish(
+            reporter.finish(
                     OutputUpdateResult.live(
                             output.template(), took.map(event::took).orElse(event)),
                     clock.instant());
         } else {
-            reports.finish(OutputUpdateResult.live(output.template(), result(output)), clock.instant());
+            reporter.finish(OutputUpdateResult.live(output.template(), result(output)), clock.instant());
         }
     }
 
@@ -203,14 +203,14 @@ record ProxyReloadCoordinator(
                 + (more > 0 ? " and " + more + " more" : "");
         String whole = path + ": is written, but " + OutputStatus.NOT_RUN + ": the running configuration has no "
                 + names + "; start it with -f " + path;
-        reports.finish(OutputUpdateResult.notRun(output.template(), whole, result(output)), clock.instant());
+        reporter.finish(OutputUpdateResult.notRun(output.template(), whole, result(output)), clock.instant());
     }
 
     private void pending(WrittenOutput output, String how) {
         Path path = output.text().output();
         remember(output, output.after());
         retries.failed(path, pending(output.text()), clock.instant());
-        reports.finish(
+        reporter.finish(
                 OutputUpdateResult.pending(output.template(), path + ": " + how, result(output)), clock.instant());
     }
 
@@ -223,21 +223,21 @@ record ProxyReloadCoordinator(
         retries.failed(text.output(), what, clock.instant());
         String undone;
         try {
-            writing.undo(output);
+            writer.undo(output);
             undone = "the previous file was restored";
         } catch (IOException fault) {
-            undone = "the old file could not be put back (" + ErrorText.words(fault) + ")";
+            undone = "the old file could not be put back (" + ErrorText.reason(fault) + ")";
         }
         String kept = copy.map(path -> ", the rejected configuration is kept as " + path)
                 .orElse("");
         String whole = text.output() + ": was not applied: " + reason + "; " + undone + kept;
-        reports.finish(OutputUpdateResult.notReloaded(output.template(), whole), clock.instant());
+        reporter.finish(OutputUpdateResult.notReloaded(output.template(), whole), clock.instant());
     }
 
     private void remember(WrittenOutput output, OutputState state) {
-        boolean news = output.now() || !output.after().equals(output.before());
-        OutputState whole = news ? store.keep(state, output.text()) : state;
-        if (news || !whole.equals(output.before())) {
+        boolean changed = output.now() || !output.after().equals(output.before());
+        OutputState whole = changed ? store.keep(state, output.text()) : state;
+        if (changed || !whole.equals(output.before())) {
             store.save(output.text().output(), whole);
         }
     }

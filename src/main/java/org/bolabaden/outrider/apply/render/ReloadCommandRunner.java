@@ -13,9 +13,9 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 /**
  * Reloads a proxy by the user's command alone. The command's exit code 0 is the only proof of success.
  *
- * @param limit the time after which the command is killed, with all processes that it started
+ * @param timeout the time after which the command is killed, with all processes that it started
  */
-public record ReloadCommandRunner(ProcessRunner runner, Duration limit) implements ReloadStrategy {
+public record ReloadCommandRunner(ProcessRunner runner, Duration timeout) implements ReloadStrategy {
     @Override
     public Outcome reload(Template template) {
         if (template.reload().isEmpty()) {
@@ -25,7 +25,7 @@ public record ReloadCommandRunner(ProcessRunner runner, Duration limit) implemen
         long start = System.nanoTime();
         Map<String, String> environment =
                 Map.of("OUTRIDER_OUTPUT", template.output().toString());
-        return switch (runner.run(template.reload(), environment, limit)) {
+        return switch (runner.run(template.reload(), environment, timeout)) {
             case ProcessRunner.Result.Ended ended
             when ended.exit() == 0 -> new Outcome.Live(Duration.ofNanos(System.nanoTime() - start));
             case ProcessRunner.Result.Ended ended ->

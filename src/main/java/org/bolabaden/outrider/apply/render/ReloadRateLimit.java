@@ -52,10 +52,10 @@ final class ReloadRateLimit {
                     service.primary() && server.up() ? server.address() : "");
         }
 
-        private static List<?> each(TemplateModel model, BiFunction<ServiceModel, ServerModel, Object> fact) {
+        private static List<?> each(TemplateModel model, BiFunction<ServiceModel, ServerModel, Object> input) {
             return model.services().stream()
                     .map(service -> service.servers().stream()
-                            .map(server -> fact.apply(service, server))
+                            .map(server -> input.apply(service, server))
                             .toList())
                     .toList();
         }

@@ -30,16 +30,16 @@ import org.bolabaden.outrider.support.files.ScratchDirectory;
 record RenderDryRun(
         Renderer renderer,
         OutputStateStore store,
-        UserConfigSectionsMerger completing,
-        OutputValidator checking,
-        ValidateCommand validation) {
+        UserConfigSectionsMerger merger,
+        OutputValidator validator,
+        ValidateCommand command) {
     List<RenderPreview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
         Map<Template, List<String>> problems = new HashMap<>();
         Map<Template, String> texts = new HashMap<>();
         for (Template template : templates) {
             try {
-                TemplateModel model = completing.complete(
-                        template, models.apply(template), FileContent.read(template.output()), false);
+                TemplateModel model =
+                        merger.complete(template, models.apply(template), FileContent.read(template.output()), false);
                 texts.put(template, renderer.render(template.input(), model));
             } catch (TemplateException error) {
                 problems.put(template, List.of(String.valueOf(error.getMessage())));
@@ -54,14 +54,14 @@ record RenderDryRun(
                 .toList();
     }
 
-    private RenderPreview preview(Template template, Optional<String> text, List<String> problems) {
+    private RenderPreview preview(Template template, Optional<String> text, List<String> errors) {
         try {
             Optional<FileContent> current = FileContent.read(template.output());
             Optional<String> held = text.flatMap(next -> held(template, next, current));
-            return new RenderPreview(template, text, problems, current.map(FileContent::text), held);
+            return new RenderPreview(template, text, errors, current.map(FileContent::text), held);
         } catch (IOException unreadable) {
-            List<String> more = new ArrayList<>(problems);
-            more.add(template.output() + ": cannot be read: " + ErrorText.words(unreadable));
+            List<String> more = new ArrayList<>(errors);
+            more.add(template.output() + ": cannot be read: " + ErrorText.reason(unreadable));
             return new RenderPreview(template, text, more, Optional.empty(), Optional.empty());
         }
     }
@@ -74,10 +74,10 @@ record RenderDryRun(
         if (store.isClosed(template.output())) {
             return Optional.empty();
         }
-        OutputState state = completing.withUsersEdit(template, store.record(template.output()), file);
+        OutputState state = merger.withUsersEdit(template, store.state(template.output()), file);
         OutputText outputText =
                 new OutputText(template, text, FileContent.of(text).fingerprint(), "");
-        return FileOverwriteDecision.of(outputText, state, file, false, disk -> checking.lost(outputText, disk))
+        return FileOverwriteDecision.of(outputText, state, file, false, disk -> validator.lost(outputText, disk))
                         instanceof FileOverwriteDecision.Held held
                 ? OutputUpdateResult.held(held).reason()
                 : Optional.empty();
@@ -95,19 +95,20 @@ record RenderDryRun(
                     String text = texts.get(template);
                     if (text != null) {
                         // Each text to check gets its own directory, since two outputs may have the same name.
-                        Path place = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
-                        Path file =
-                                place.resolve(String.valueOf(template.output().getFileName()));
+                        Path subdirectory = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
+                        Path file = subdirectory.resolve(
+                                String.valueOf(template.output().getFileName()));
                         candidates.add(new CandidateOutput(template, Files.writeString(file, text), text));
                     }
                 }
-                return judged(candidates, checking.problems(candidates, List.of()));
+                return validated(candidates, validator.problems(candidates, List.of()));
             } finally {
                 DirectoryListing.delete(directory);
             }
         } catch (IOException full) {
             throw new UncheckedIOException(
-                    "cannot validate the rendered files" + " in a temporary directory: " + ErrorText.words(full), full);
+                    "cannot validate the rendered files" + " in a temporary directory: " + ErrorText.reason(full),
+                    full);
         }
     }
 
@@ -115,17 +116,17 @@ record RenderDryRun(
      * Adds the errors that the users' validate commands find in the candidates that passed. The commands run in
      * parallel, so the wait is at most one time limit.
      */
-    private Map<Template, List<String>> judged(List<CandidateOutput> candidates, Map<Template, List<String>> found) {
+    private Map<Template, List<String>> validated(List<CandidateOutput> candidates, Map<Template, List<String>> found) {
         Map<Template, List<String>> problems = new HashMap<>(found);
-        Map<Template, CompletableFuture<ValidateResult>> verdicts = new HashMap<>();
+        Map<Template, CompletableFuture<ValidateResult>> results = new HashMap<>();
         candidates.stream()
                 .filter(candidate -> !found.containsKey(candidate.template()))
-                .forEach(candidate -> verdicts.put(candidate.template(), validation.begin(candidate)));
-        verdicts.forEach((template, verdict) -> {
-            switch (verdict.join()) {
+                .forEach(candidate -> results.put(candidate.template(), command.begin(candidate)));
+        results.forEach((template, result) -> {
+            switch (result.join()) {
                 case ValidateResult.Passed passed -> {}
-                case ValidateResult.Refused refused -> problems.put(template, refused.problems());
-                case ValidateResult.Hung hung -> problems.put(template, hung.problems());
+                case ValidateResult.Refused refused -> problems.put(template, refused.errors());
+                case ValidateResult.Hung hung -> problems.put(template, hung.errors());
                 case ValidateResult.Unknown stopping -> problems.put(template, List.of("was not fully validated"));
             }
         });

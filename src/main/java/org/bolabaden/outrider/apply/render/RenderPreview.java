@@ -10,18 +10,18 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
  * The text that an output would get if it were written now.
  *
  * @param text the rendered text; empty if the template has an error, which {@code errors} names
- * @param problems the reasons not to write it, one line each
+ * @param errors the reasons not to write it, one line each
  * @param current the file's present text; empty if there is no such file
  * @param held why the file would be left alone, with the remedy; empty if Outrider may write it
  */
 public record RenderPreview(
         Template template,
         Optional<String> text,
-        List<String> problems,
+        List<String> errors,
         Optional<String> current,
         Optional<String> held) {
     public RenderPreview {
-        problems = List.copyOf(problems);
+        errors = List.copyOf(errors);
     }
 
     /** Returns a warning if all users can read the file, and it has secrets now or is about to. */

@@ -57,7 +57,7 @@ public record RenderSchedule(
      */
     static final Duration BETWEEN_REWRITES = Duration.ofSeconds(2);
 
-    static final Duration COMPARING = Duration.ofSeconds(10);
+    static final Duration COMPARE_INTERVAL = Duration.ofSeconds(10);
 
     /** Creates a schedule that waits for no other node. */
     public RenderSchedule(long lastRun, long configuredAt, long verdictAt, boolean undecided, boolean first) {
@@ -75,7 +75,7 @@ public record RenderSchedule(
      * @param configured true if the registry, the settings or a primary have changed
      * @param awaits whether a backend waits for its first check
      */
-    public RenderSchedule wanted(boolean configured, boolean awaits, long now) {
+    public RenderSchedule submitted(boolean configured, boolean awaits, long now) {
         return new RenderSchedule(
                 lastRun,
                 configured && configuredAt == NEVER ? now : configuredAt,
@@ -118,7 +118,7 @@ public record RenderSchedule(
         if (first && awaitsNodes) {
             return lastRun + FOR_NODES_AT_START.toNanos();
         }
-        long due = lastRun + COMPARING.toNanos();
+        long due = lastRun + COMPARE_INTERVAL.toNanos();
         if (configuredAt != NEVER) {
             due = Math.min(due, undecided ? configuredAt + forFirstChecks() : configuredAt);
         }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
  */
 final class SocketlessHaproxyReloadPolicy {
     private final InstantSource clock;
-    private final ReloadRateLimit pace = new ReloadRateLimit();
+    private final ReloadRateLimit rateLimit = new ReloadRateLimit();
     private final Map<Path, ReloadRateLimit.Inputs> due = new HashMap<>();
     private final Map<Path, List<String>> certificates = new HashMap<>();
     private boolean unfinished;
@@ -32,21 +32,21 @@ final class SocketlessHaproxyReloadPolicy {
 
     void begin(List<Template> templates) {
         var outputs = templates.stream().map(Template::output).collect(Collectors.toSet());
-        pace.retain(outputs);
+        rateLimit.retain(outputs);
         due.keySet().retainAll(outputs);
         certificates.keySet().retainAll(outputs);
         unfinished = false;
     }
 
     /** Returns what to do in place of that action; empty if it has to wait. */
-    Optional<FileOverwriteDecision> adapt(FileOverwriteDecision action, TemplateModel model, boolean hurried) {
-        return switch (action) {
+    Optional<FileOverwriteDecision> adapt(FileOverwriteDecision decision, TemplateModel model, boolean hurried) {
+        return switch (decision) {
             case FileOverwriteDecision.Due next -> waits(next, model, hurried) ? Optional.empty() : Optional.of(next);
             case FileOverwriteDecision.Settled settled
             when reloadsAgain(settled.text().output(), model) ->
                 Optional.of(new FileOverwriteDecision.Settled(
                         settled.text(), settled.state().live(Optional.empty())));
-            case FileOverwriteDecision.Settled _, FileOverwriteDecision.Held _ -> Optional.of(action);
+            case FileOverwriteDecision.Settled _, FileOverwriteDecision.Held _ -> Optional.of(decision);
         };
     }
 
@@ -57,7 +57,7 @@ final class SocketlessHaproxyReloadPolicy {
         certificates.computeIfAbsent(text.output(), _ -> certificates(model.haproxy()));
         boolean waits = !hurried
                 && next.origin() == FileOverwriteDecision.Origin.US
-                && pace.waits(text.output(), inputs, clock.instant());
+                && rateLimit.waits(text.output(), inputs, clock.instant());
         unfinished |= waits;
         return waits;
     }
@@ -65,8 +65,8 @@ final class SocketlessHaproxyReloadPolicy {
     private boolean reloadsAgain(Path output, TemplateModel model) {
         List<String> now = certificates(model.haproxy());
         List<String> before = certificates.put(output, now);
-        boolean repeats = pace.repeats(output, clock.instant());
-        unfinished |= pace.owesRepeat(output);
+        boolean repeats = rateLimit.repeats(output, clock.instant());
+        unfinished |= rateLimit.owesRepeat(output);
         return repeats || (before != null && !before.equals(now));
     }
 
@@ -91,8 +91,8 @@ final class SocketlessHaproxyReloadPolicy {
     /** Notes the files that this round has written, just before their reload. */
     void wrote(List<WrittenOutput> written) {
         List<Path> outputs = written.stream().map(one -> one.text().output()).toList();
-        pace.wrote(outputs, due, clock.instant());
-        unfinished |= outputs.stream().anyMatch(pace::owesRepeat);
+        rateLimit.wrote(outputs, due, clock.instant());
+        unfinished |= outputs.stream().anyMatch(rateLimit::owesRepeat);
     }
 
     /** Returns true if the last round has left a write or a reload to a later one. */

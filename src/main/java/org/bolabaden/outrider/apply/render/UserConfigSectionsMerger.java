@@ -13,9 +13,9 @@ import org.bolabaden.outrider.support.files.FileContent;
  * Adds to a template's model the parts of the previous file that are kept, such as the user's own HAProxy sections. It
  * also recognises edits that touch only those parts.
  */
-record UserConfigSectionsMerger(OutputStateStore store, OutputValidator checking) {
+record UserConfigSectionsMerger(OutputStateStore store, OutputValidator validator) {
     TemplateModel complete(Template template, TemplateModel model, Optional<FileContent> disk, boolean force) {
-        return checking.complete(
+        return validator.complete(
                 template,
                 model,
                 new PreviousOutput(
@@ -36,7 +36,7 @@ record UserConfigSectionsMerger(OutputStateStore store, OutputValidator checking
         }
         return store.newest(template.output(), state, OutputHistoryEntry::ours)
                 .filter(ours ->
-                        checking.sameButForUsersPart(template, ours.content().text(), disk.get()))
+                        validator.sameButForUsersPart(template, ours.content().text(), disk.get()))
                 .map(ours -> state.edited(disk.get()))
                 .orElse(state);
     }

@@ -12,10 +12,10 @@ import org.bolabaden.outrider.support.files.AtomicFile;
  *
  * @param due the output that the candidate is to replace
  * @param file the candidate's file beside its output
- * @param verdict completes with the command's result
+ * @param result completes with the command's result
  */
 record ValidateCommandExecution(
-        FileOverwriteDecision.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> verdict) {
+        FileOverwriteDecision.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> result) {
     Template template() {
         return due.text().template();
     }

@@ -20,7 +20,7 @@ final class WorldReadableSecretsReporter {
         this.events = events;
     }
 
-    void look(OutputText written, TemplateModel model) {
+    void check(OutputText written, TemplateModel model) {
         Path output = written.output();
         if (reported.isPresent(output)) {
             if (!SecretFile.isExposed(output)) {

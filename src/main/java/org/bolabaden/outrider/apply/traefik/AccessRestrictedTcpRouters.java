@@ -25,16 +25,16 @@ record AccessRestrictedTcpRouters(TraefikConfig config, Set<String> ours) {
                 .filter(router -> router.tlsOptions().isPresent() && !router.isOwn())
                 .filter(router -> router.entryPoints().isEmpty()
                         || router.entryPoints().stream().anyMatch(ours::contains))
-                .flatMap(router -> guard(router)
-                        .flatMap(guard ->
-                                hostRule(router).map(rule -> UserDefinedRouter.ofTcp(router.shortName(), rule, guard)))
+                .flatMap(router -> accessControl(router)
+                        .flatMap(accessControl -> hostRule(router)
+                                .map(rule -> UserDefinedRouter.ofTcp(router.shortName(), rule, accessControl)))
                         .stream());
     }
 
-    private Optional<String> guard(Router router) {
+    private Optional<String> accessControl(Router router) {
         Optional<String> middleware =
                 RouterChainResolver.flatten(Protocol.TCP, config.tcp().middlewares(), router.middlewares()).stream()
-                        .filter(Middleware::guards)
+                        .filter(Middleware::controlsAccess)
                         .map(one -> "the middleware " + one.name())
                         .findFirst();
         if (middleware.isPresent()) {

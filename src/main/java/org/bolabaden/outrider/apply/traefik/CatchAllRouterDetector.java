@@ -29,13 +29,13 @@ final class CatchAllRouterDetector {
         return switch (rule) {
             case Rule.All all -> all.parts().stream().allMatch(part -> takes(part, host, path, anyPattern));
             case Rule.Any any -> any.parts().stream().anyMatch(part -> takes(part, host, path, anyPattern));
-            case Rule.Not not -> not.answer(host, path) == Rule.Answer.YES;
+            case Rule.Not not -> not.match(host, path) == Rule.Match.YES;
             case Rule.Matcher matcher ->
                 switch (matcher.name()) {
                     case "clientip" -> EVERY_CLIENT.contains(matcher.argument());
                     case "host", "hostregexp" ->
-                        (anyPattern && matcher.takesUnnamedHosts()) || matcher.answer(host, path) == Rule.Answer.YES;
-                    default -> matcher.answer(host, path) == Rule.Answer.YES;
+                        (anyPattern && matcher.takesUnnamedHosts()) || matcher.match(host, path) == Rule.Match.YES;
+                    default -> matcher.match(host, path) == Rule.Match.YES;
                 };
         };
     }

@@ -82,11 +82,14 @@ final class CatchAllShadowingExplainer {
                 .toList();
     }
 
-    /** A catch-all with access control is meant to come first, and {@link RouterCoexistencePlanner} leaves the hosts to it. */
+    /**
+     * A catch-all with access control is meant to come first, and {@link RouterCoexistencePlanner} leaves the hosts to
+     * it.
+     */
     private static Stream<UserDefinedRouter> catchAlls(UserTraefikConfiguration configuration) {
         return configuration.routers().stream()
                 .filter(router -> router.priority() > RouterCoexistencePlanner.LAST && router.isCatchAll())
-                .filter(router -> router.overlap() != Overlap.NONE && !configuration.guards(router));
+                .filter(router -> router.overlap() != Overlap.NONE && !configuration.protects(router));
     }
 
     private String remedy(UserDefinedRouter router, Map<Path, String> beside, List<String> unrouted) {
@@ -98,7 +101,7 @@ final class CatchAllShadowingExplainer {
                                 + "; 'outrider template traefik-http' prints a template that does.");
     }
 
-    private static Cause cause(UserDefinedRouter router, List<String> taken, String next) {
+    private static Cause cause(UserDefinedRouter router, List<String> taken, String remedy) {
         boolean certain = router.overlap() == Overlap.ALL;
         int more = taken.size() - MAX_NAMED;
         String title = PrintableText.line(router.shown(), MAX_NAME) + (certain ? " takes" : " may take")
@@ -109,8 +112,8 @@ final class CatchAllShadowingExplainer {
                 ? "it is a catch-all with no priority or 0, so Traefik ranks it by the length of its rule"
                 : "it is a catch-all with the priority " + router.priority();
         return certain
-                ? Cause.ofOutage(CauseKind.CATCH_ALL, router.name(), title, why, next, Instant.now(), taken)
-                : Cause.ofConfiguration(CauseKind.CATCH_ALL, router.name(), title, why, next, Instant.now());
+                ? Cause.ofOutage(CauseKind.CATCH_ALL, router.name(), title, why, remedy, Instant.now(), taken)
+                : Cause.ofConfiguration(CauseKind.CATCH_ALL, router.name(), title, why, remedy, Instant.now());
     }
 
     /** Returns the file and line at which the router begins. */

@@ -25,12 +25,12 @@ final class CatchAllShadowingResolver {
     CatchAllShadowingResolver(UserTraefikConfiguration userConfig, Collection<Service> services) {
         this.userConfig = userConfig;
         floor = userConfig.routers().stream()
-                .filter(this::isFirstByError)
+                .filter(this::isFirstByAccident)
                 .mapToInt(router -> router.priority() + 1)
                 .max()
                 .orElse(0);
         others = userConfig.routers().stream()
-                .filter(router -> isPassed(router.priority(), 0) && !isFirstByError(router))
+                .filter(router -> isOvertaken(router.priority(), 0) && !isFirstByAccident(router))
                 .toList();
         discovered = services.stream()
                 .filter(service -> floor > 0 && service.route().isPresent())
@@ -38,10 +38,10 @@ final class CatchAllShadowingResolver {
                 .collect(Collectors.toSet());
     }
 
-    private boolean isFirstByError(UserDefinedRouter router) {
+    private boolean isFirstByAccident(UserDefinedRouter router) {
         return router.isRankedByLength()
                 && router.isCatchAll()
-                && !userConfig.guards(router)
+                && !userConfig.protects(router)
                 && (router.overlap() == Overlap.ALL || (router.overlap() == Overlap.SOME && userConfig.all()));
     }
 
@@ -51,7 +51,7 @@ final class CatchAllShadowingResolver {
      */
     int above(Collection<String> hosts, int rank) {
         return rank >= floor
-                        || isPassed(userConfig.entryPoints().lowestRedirect(), rank)
+                        || isOvertaken(userConfig.entryPoints().lowestRedirect(), rank)
                         || hosts.stream().anyMatch(host -> hasRival(host, rank))
                 ? 0
                 : floor;
@@ -60,12 +60,12 @@ final class CatchAllShadowingResolver {
     private boolean hasRival(String host, int rank) {
         return discovered.stream().anyMatch(pattern -> pattern.takes(host))
                 || others.stream()
-                        .anyMatch(router -> isPassed(router.priority(), rank)
+                        .anyMatch(router -> isOvertaken(router.priority(), rank)
                                 && router.rule().reach(host) != RuleHostCoverage.NOTHING);
     }
 
     // The router for static files stands one above the floor.
-    private boolean isPassed(int priority, int from) {
+    private boolean isOvertaken(int priority, int from) {
         return priority >= from && priority <= floor + 1;
     }
 }

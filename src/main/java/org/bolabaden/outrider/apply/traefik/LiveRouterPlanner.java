@@ -44,7 +44,8 @@ public final class LiveRouterPlanner implements RouterPlanner {
     // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
     // routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
-    // The same with sites in services.yaml, which would go round access control or fall below a catch-all. On a busy machine
+    // The same with sites in services.yaml, which would go round access control or fall below a catch-all. On a busy
+    // machine
     // the poller starts many seconds after the first plan.
     private static final Duration FIRST_READ_FOR_SITES = Duration.ofSeconds(30);
 
@@ -52,7 +53,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final Runnable changed;
     private final EventSink events;
     private final ApiHealth health;
-    private final boolean keepsMemory;
+    private final boolean savesState;
     private final FailureReportingStateWriter disk;
 
     private final CountDownLatch read = new CountDownLatch(1);
@@ -66,7 +67,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final Map<NodeSettings.Template, CatchAllShadowingExplainer> catchAlls = new HashMap<>();
 
     // The next two fields are guarded by this object's lock.
-    private SavedTraefikState memory;
+    private SavedTraefikState saved;
     private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
     private final FaultTracker<String> heldServices = new FaultTracker<>();
 
@@ -77,21 +78,17 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private record Planned(PlannerInput input, Decision decision) {}
 
     private LiveRouterPlanner(
-            Supplier<NodeSettings> settings,
-            ApiHealth health,
-            Runnable changed,
-            EventSink events,
-            boolean keepsMemory) {
+            Supplier<NodeSettings> settings, ApiHealth health, Runnable changed, EventSink events, boolean savesState) {
         this.settings = settings;
         this.health = health;
         this.changed = changed;
         this.events = events;
-        this.keepsMemory = keepsMemory;
+        this.savesState = savesState;
         this.disk = new FailureReportingStateWriter(
                 events,
                 "after a restart, Outrider would not remember"
                         + " which of your Traefik routers restrict access to a service");
-        this.memory = SavedTraefikState.read(settings.get().stateDir());
+        this.saved = SavedTraefikState.read(settings.get().stateDir());
     }
 
     /**
@@ -108,7 +105,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
      * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own
      * router to the API, so a command relies on the protecting routers that the sidecar has remembered.
      */
-    public static LiveRouterPlanner asked(NodeSettings settings) {
+    public static LiveRouterPlanner readOnce(NodeSettings settings) {
         ApiHealth health = new ApiHealth(event -> {});
         TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
         LiveRouterPlanner routerPlanner = new LiveRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
@@ -116,7 +113,9 @@ public final class LiveRouterPlanner implements RouterPlanner {
         return routerPlanner;
     }
 
-    /** Takes a reading of Traefik, as {@link TraefikPoller.Planning} does. Only the poller's thread may call it. */
+    /**
+     * Takes a reading of Traefik, as {@link TraefikPoller.PlannerListener} does. Only the poller's thread may call it.
+     */
     public void take(TraefikSnapshot snapshot, boolean pending) {
         UserTraefikConfiguration before = userConfig;
         Taken now = new Taken(snapshot, settings.get().traefik());
@@ -151,13 +150,13 @@ public final class LiveRouterPlanner implements RouterPlanner {
                         .traefik()
                         .version()
                         .or(now::version)
-                        .or(() -> memory().version())
+                        .or(() -> saved().version())
                         .orElse(TraefikDialect.USUAL.version()),
-                now.oldRules().or(() -> memory().oldRules()).orElse(false));
+                now.oldRules().or(() -> saved().oldRules()).orElse(false));
     }
 
-    private synchronized SavedTraefikState memory() {
-        return memory;
+    private synchronized SavedTraefikState saved() {
+        return saved;
     }
 
     /** Plans the routers. At the start it waits for the first snapshot of Traefik. */
@@ -177,15 +176,15 @@ public final class LiveRouterPlanner implements RouterPlanner {
             return before.decision();
         }
         UserTraefikConfiguration known = new UserTraefikConfiguration(
-                input.userConfig().version().or(memory::version),
-                input.userConfig().oldRules().or(memory::oldRules),
+                input.userConfig().version().or(saved::version),
+                input.userConfig().oldRules().or(saved::oldRules),
                 input.userConfig().routers(),
                 input.userConfig().middlewares(),
                 input.userConfig().all(),
                 entryPoints(input),
                 input.userConfig().takenNames());
         Decision decision =
-                RouterCoexistencePlanner.decide(services, input.settings().traefik(), known, memory.guards());
+                RouterCoexistencePlanner.decide(services, input.settings().traefik(), known, saved.protectingRouters());
         planned = new Planned(input, decision);
         remember(
                 new SavedTraefikState(
@@ -208,14 +207,14 @@ public final class LiveRouterPlanner implements RouterPlanner {
         boolean asked = configured.discovery().isPresent()
                 || TraefikApi.address(configured.traefik()).isPresent();
         EntryPointDefaults seen = input.userConfig().entryPoints();
-        return asked && !input.userConfig().all() ? seen.remembering(memory) : seen;
+        return asked && !input.userConfig().all() ? seen.remembering(saved) : seen;
     }
 
     private void remember(SavedTraefikState next, NodeSettings configured) {
-        if (!keepsMemory || (next.equals(memory) && !disk.isBehind())) {
+        if (!savesState || (next.equals(saved) && !disk.isBehind())) {
             return;
         }
-        memory = next;
+        saved = next;
         disk.write(() -> next.write(configured.stateDir()));
     }
 
@@ -243,7 +242,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
                 .anyMatch(service -> service.section() == RegistrySection.HTTP
                         && service.route().isEmpty());
         Duration forResponse =
-                mayBypass ? ApiHealth.FIRST_RESPONSE : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
+                mayBypass ? ApiHealth.FIRST_RESPONSE : saved().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
         Duration forFiles = mayBypass ? FIRST_READ_FOR_SITES : FIRST_READ;
         Deadline began = firstAsked.orElseGet(Deadline::now);
         firstAsked = Optional.of(began);

@@ -80,7 +80,7 @@ public final class NestedRouterFlattener {
                 .filter(router -> !router.provider().equals(TraefikApi.INTERNAL)
                         && router.parentRefs().isEmpty())
                 .flatMap(root -> (root.entryPoints().isEmpty() ? List.of("") : root.entryPoints())
-                        .stream().flatMap(entryPoint -> resolver.passages(root, entryPoint).stream()))
+                        .stream().flatMap(entryPoint -> resolver.chainsOf(root, entryPoint).stream()))
                 .flatMap(chain ->
                         IntStream.rangeClosed(1, chain.routers().size()).mapToObj(depth -> upTo(depth, chain)))
                 .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
@@ -88,7 +88,7 @@ public final class NestedRouterFlattener {
         // the hosts that they protect.
         config.http().routers().values().stream()
                 .filter(child -> !config.http().routers().keySet().containsAll(child.parentRefs()))
-                .flatMap(child -> resolver.passages(child, "").stream())
+                .flatMap(child -> resolver.chainsOf(child, "").stream())
                 .map(chain -> upTo(chain.routers().size(), chain))
                 .filter(router -> !router.takesEveryHost())
                 .forEach(router -> routers.merge(router.name(), router, NestedRouterFlattener::both));
@@ -103,14 +103,14 @@ public final class NestedRouterFlattener {
         boolean whole = depth == chain.routers().size();
         List<Step> steps = chain.steps().stream()
                 .filter(step -> switch (step.source()) {
-                    case ENTRY_POINT -> mayGuard(step.middleware()) && isBypassedByOurs(step, root);
+                    case ENTRY_POINT -> mayProtect(step.middleware()) && isBypassedByOurs(step, root);
                     case ROUTER -> names.contains(step.owner());
                     case SERVICE -> whole;
                 })
                 .toList();
         Stream<ConfigElement> passed = Stream.<Stream<? extends ConfigElement>>of(
                         routers.stream(),
-                        steps.stream().map(Step::middleware).filter(middleware -> !middleware.guards()),
+                        steps.stream().map(Step::middleware).filter(middleware -> !middleware.controlsAccess()),
                         chain.services().stream()
                                 .filter(service -> whole && !service.type().equals("internal")))
                 .flatMap(elements -> elements);
@@ -152,8 +152,8 @@ public final class NestedRouterFlattener {
         return tls || ours.isEmpty() ? Overlap.SOME : Overlap.NONE;
     }
 
-    private static boolean mayGuard(Middleware middleware) {
-        return middleware.guards() || !middleware.unknownKeys().isEmpty();
+    private static boolean mayProtect(Middleware middleware) {
+        return middleware.controlsAccess() || !middleware.unknownKeys().isEmpty();
     }
 
     private static Stream<String> unknownKeys(ConfigElement element) {

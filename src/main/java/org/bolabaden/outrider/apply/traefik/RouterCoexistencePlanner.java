@@ -28,17 +28,17 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
- * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no access control is bypassed.
- * Pure.
+ * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no access control is
+ * bypassed. Pure.
  *
  * <ul>
  *   <li>A service that a router of the user's protects, at any of its host names, gets no router: neither at its names
  *       nor the direct one. This holds after that router has gone, since a stopped container takes its router along.
  *   <li>If the user's routers protect some paths, Outrider leaves these paths out and writes no direct router.
- *   <li>If they protect nothing, they come first and Outrider's router takes the rest, unless services.yaml protects the
- *       service: see {@link RouterPriorityPlanner}.
- *   <li>A service whose middlewares name access control, or are set to an empty list, gets all its routers: the user has
- *       decided.
+ *   <li>If they protect nothing, they come first and Outrider's router takes the rest, unless services.yaml protects
+ *       the service: see {@link RouterPriorityPlanner}.
+ *   <li>A service whose middlewares name access control, or are set to an empty list, gets all its routers: the user
+ *       has decided.
  * </ul>
  */
 final class RouterCoexistencePlanner {
@@ -49,7 +49,7 @@ final class RouterCoexistencePlanner {
     private final UserTraefikConfiguration userConfig;
 
     private final TraefikRules rules;
-    private final CatchAllShadowingResolver floor;
+    private final CatchAllShadowingResolver catchAlls;
     private final Map<String, List<UserDefinedRouter>> byHost = new HashMap<>();
     private final List<UserDefinedRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
@@ -61,7 +61,7 @@ final class RouterCoexistencePlanner {
             List<UserDefinedRouter> before,
             Collection<Service> services) {
         this.rules = new TraefikRules(services);
-        this.floor = new CatchAllShadowingResolver(userConfig, services);
+        this.catchAlls = new CatchAllShadowingResolver(userConfig, services);
         this.traefik = traefik;
         this.userConfig = userConfig;
 
@@ -123,8 +123,8 @@ final class RouterCoexistencePlanner {
                                 .mapToInt(UserDefinedRouter::priority)
                                 .reduce(userConfig.entryPoints().lowestRedirect(), Math::min),
                         routers,
-                        planner::isGuarded,
-                        host -> planner.floor.above(List.of(host), ("Host(`" + host + "`)").length()),
+                        planner::isProtected,
+                        host -> planner.catchAlls.above(List.of(host), ("Host(`" + host + "`)").length()),
                         userConfig.entryPoints().names(),
                         userConfig.entryPoints().secure(),
                         userConfig.takenNames(),
@@ -164,15 +164,15 @@ final class RouterCoexistencePlanner {
     private Stream<UserDefinedRouter> at(String host) {
         return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
                 .filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING)
-                .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
+                .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isProtecting(router)));
     }
 
-    private boolean isGuard(UserDefinedRouter router) {
-        return userConfig.guards(router);
+    private boolean isProtecting(UserDefinedRouter router) {
+        return userConfig.protects(router);
     }
 
-    private boolean isGuarded(String host) {
-        return at(host).anyMatch(this::isGuard);
+    private boolean isProtected(String host) {
+        return at(host).anyMatch(this::isProtecting);
     }
 
     private OfService of(Service service) {
@@ -186,10 +186,10 @@ final class RouterCoexistencePlanner {
                         service.middlewares().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
-        boolean login = userConfig.guards(qualified(middlewares))
+        boolean hasAuth = userConfig.protects(qualified(middlewares))
                 || service.site().access().users().isPresent()
                 || service.site().access().forward().isPresent();
-        boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
+        boolean decided = hasAuth || service.middlewares().filter(List::isEmpty).isPresent();
         missing(service, middlewares);
         Optional<UserDefinedRouter> ownTls = taking.keySet().stream()
                 .filter(router -> router.ownTls() && router.present())
@@ -198,38 +198,38 @@ final class RouterCoexistencePlanner {
             return held(service, ownTls.get(), true);
         }
         if (decided) {
-            return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !login);
+            return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !hasAuth);
         }
         boolean open = taking.entrySet().stream()
                 .anyMatch(entry -> entry.getValue() == RuleHostCoverage.ALL
                         && entry.getKey().present()
-                        && !isGuard(entry.getKey())
+                        && !isProtecting(entry.getKey())
                         && !userConfig.redirects(entry.getKey().middlewares()));
-        Optional<UserDefinedRouter> guard = taking.entrySet().stream()
-                .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
+        Optional<UserDefinedRouter> protecting = taking.entrySet().stream()
+                .filter(entry -> protectsAll(entry.getKey(), entry.getValue(), open))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .or(() -> siblings(hosts)
                         .flatMap(host -> at(host).filter(router ->
-                                isGuard(router) && router.rule().reach(host) == RuleHostCoverage.ALL))
+                                isProtecting(router) && router.rule().reach(host) == RuleHostCoverage.ALL))
                         .findFirst());
-        if (guard.isPresent()) {
-            return held(service, guard.get(), false);
+        if (protecting.isPresent()) {
+            return held(service, protecting.get(), false);
         }
         return beside(service, hosts, taking, middlewares);
     }
 
     /**
-     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router protects
-     * every path, or has access control and a rule that Outrider cannot exclude from its own. It is also so if the router matches by
-     * a condition such as the client's address, unless it redirects or an unprotected router serves the whole host anyway
-     * ({@code open}).
+     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router
+     * protects every path, or has access control and a rule that Outrider cannot exclude from its own. It is also so if
+     * the router matches by a condition such as the client's address, unless it redirects or an unprotected router
+     * serves the whole host anyway ({@code open}).
      */
-    private boolean guardsAll(UserDefinedRouter router, RuleHostCoverage reach, boolean open) {
-        boolean guard = isGuard(router);
-        return (guard && reach == RuleHostCoverage.ALL)
-                || (reach == RuleHostCoverage.SOME && !open && !userConfig.redirects(router.middlewares()))
-                || (guard && !isExcludable(router));
+    private boolean protectsAll(UserDefinedRouter router, RuleHostCoverage coverage, boolean open) {
+        boolean protects = isProtecting(router);
+        return (protects && coverage == RuleHostCoverage.ALL)
+                || (coverage == RuleHostCoverage.SOME && !open && !userConfig.redirects(router.middlewares()))
+                || (protects && !isExcludable(router));
     }
 
     private static boolean isExcludable(UserDefinedRouter router) {
@@ -241,75 +241,80 @@ final class RouterCoexistencePlanner {
             Set<String> hosts,
             Map<UserDefinedRouter, RuleHostCoverage> taking,
             List<String> middlewares) {
-        List<UserDefinedRouter> guarding =
-                taking.keySet().stream().filter(this::isGuard).toList();
-        guarding.forEach(this::remember);
-        if (!guarding.isEmpty()) {
+        List<UserDefinedRouter> protecting =
+                taking.keySet().stream().filter(this::isProtecting).toList();
+        protecting.forEach(this::remember);
+        if (!protecting.isEmpty()) {
             notes.add(new Note(
                     service.name().value(),
                     true,
-                    "has paths that " + guarding.getFirst().shown()
+                    "has paths that " + protecting.getFirst().shown()
                             + " protects. To keep clients from bypassing that router, Outrider does not serve"
                             + " these paths or the service's node-specific"
                             + " host name; "
-                            + remedy(guarding.getFirst())));
+                            + remedy(protecting.getFirst())));
         }
-        return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
+        return rankedRouters(service, hosts, taking.keySet(), protecting, middlewares, protecting.isEmpty());
     }
 
     private OfService rankedRouters(
             Service service,
             Set<String> hosts,
             Collection<UserDefinedRouter> taking,
-            List<UserDefinedRouter> guarding,
+            List<UserDefinedRouter> protecting,
             List<String> middlewares,
             boolean harmless) {
         List<String> except = Stream.concat(
-                        guarding.stream().map(UserDefinedRouter::text), guardedWithin(service, hosts).stream())
+                        protecting.stream().map(UserDefinedRouter::text), protectedWithin(service, hosts).stream())
                 .toList();
         int length = new OfService(true, true, true, 0, except, middlewares)
                 .rule(rules.ofNames(service))
                 .length();
         RouterPriorityPlanner.Rank rank =
                 new RouterPriorityPlanner(service, hosts, taking, userConfig, notes::add).rank(length);
-        int priority = Math.max(rank.priority(), floor.above(hosts, rank.priority() == 0 ? length : rank.priority()));
-        return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
+        int priority =
+                Math.max(rank.priority(), catchAlls.above(hosts, rank.priority() == 0 ? length : rank.priority()));
+        return new OfService(true, protecting.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
     }
 
     /**
-     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's protects them. A
-     * wildcard would otherwise serve such a host without its access control while its container is stopped.
+     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's protects them.
+     * A wildcard would otherwise serve such a host without its access control while its container is stopped.
      */
-    private List<String> guardedWithin(Service service, Set<String> own) {
-        List<String> guarded = service.hosts().stream()
+    private List<String> protectedWithin(Service service, Set<String> own) {
+        List<String> protectedHosts = service.hosts().stream()
                 .filter(HostPattern::isWild)
                 .flatMap(pattern -> byHost.keySet().stream().filter(pattern::takes))
-                .filter(host -> !own.contains(host) && HostName.isValid(host) && isGuarded(host))
+                .filter(host -> !own.contains(host) && HostName.isValid(host) && isProtected(host))
                 .distinct()
                 .sorted()
                 .toList();
-        guarded.forEach(host -> at(host).filter(this::isGuard).forEach(this::remember));
-        return guarded.stream().map(HostPattern::new).map(TraefikRules::like).toList();
+        protectedHosts.forEach(host -> at(host).filter(this::isProtecting).forEach(this::remember));
+        return protectedHosts.stream()
+                .map(HostPattern::new)
+                .map(TraefikRules::like)
+                .toList();
     }
 
-    private OfService held(Service service, UserDefinedRouter guard, boolean byTls) {
-        remember(guard);
+    private OfService held(Service service, UserDefinedRouter protecting, boolean byTls) {
+        remember(protecting);
         String why = byTls
                 ? "your router has TLS options, which Traefik would drop if Outrider added a second router"
                         + " for the same host; remove your"
                         + " router to have Outrider serve the site"
-                : remedy(guard);
-        // If services.yaml protects some paths of the host, requests for them are refused, since the user's router lacks
+                : remedy(protecting);
+        // If services.yaml protects some paths of the host, requests for them are refused, since the user's router
+        // lacks
         // that access control.
         boolean refused =
-                new RouterPriorityPlanner(service, hosts(service), List.of(), userConfig, notes::add).guardsPaths();
+                new RouterPriorityPlanner(service, hosts(service), List.of(), userConfig, notes::add).protectsPaths();
         notes.add(new Note(
                 service.name().value(),
                 true,
                 (refused
                                 ? "refuses all requests for its protected paths, because its host is reserved for "
                                 : "is" + " reserved for ")
-                        + guard.shown() + (isGone(guard) ? ", which is gone," : "")
+                        + protecting.shown() + (isGone(protecting) ? ", which is gone," : "")
                         + " so that no client can bypass that router's protection; " + why));
         return new OfService(
                 false, false, false, refused ? RouterCoexistenceRules.ABOVE_LABELS : 0, List.of(), List.of());
@@ -335,8 +340,8 @@ final class RouterCoexistencePlanner {
                     + ", which may restrict access; upgrade Outrider or, if the site is public,"
                     + " set 'middlewares: []' for the service in services.yaml";
         }
-        if (router.tcpGuard().isPresent()) {
-            return "that router has " + router.tcpGuard().get()
+        if (router.tcpAccessControl().isPresent()) {
+            return "that router has " + router.tcpAccessControl().get()
                     + ", which clients could bypass because Traefik would match Outrider's router first;"
                     + " in services.yaml, give the service its"
                     + " own authentication, or set 'middlewares: []' if the site is public";

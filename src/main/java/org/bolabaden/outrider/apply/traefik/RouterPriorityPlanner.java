@@ -42,8 +42,8 @@ record RouterPriorityPlanner(
     record Rank(int priority, boolean alone) {}
 
     /** Returns true if services.yaml restricts the service to some paths and protects them. */
-    boolean guardsPaths() {
-        return isGuarded() && !service.site().reach().paths().isEmpty();
+    boolean protectsPaths() {
+        return isProtected() && !service.site().reach().paths().isEmpty();
     }
 
     /**
@@ -51,7 +51,7 @@ record RouterPriorityPlanner(
      * is Traefik's default priority.
      */
     Rank rank(int length) {
-        if (guardsPaths()) {
+        if (protectsPaths()) {
             present()
                     .filter(router -> router.priority() >= HUGE)
                     .forEach(router -> note(
@@ -61,8 +61,8 @@ record RouterPriorityPlanner(
             return new Rank(RouterCoexistenceRules.ABOVE_LABELS, true);
         }
         Optional<UserDefinedRouter> open =
-                present().filter(this::servesAllUnguarded).max(Comparator.comparingInt(UserDefinedRouter::priority));
-        if (isGuarded() && open.isPresent()) {
+                present().filter(this::servesAllUnprotected).max(Comparator.comparingInt(UserDefinedRouter::priority));
+        if (isProtected() && open.isPresent()) {
             note(
                     false,
                     "has authentication or an IP allowlist in services.yaml that "
@@ -77,7 +77,7 @@ record RouterPriorityPlanner(
         // unprotected router for the whole host.
         return first(present()
                         .filter(router -> service.site().reach().paths().isEmpty()
-                                || userConfig.guards(router)
+                                || userConfig.protects(router)
                                 || !takesAll(router)))
                 .map(router -> new Rank(router.priority() <= length ? router.priority() - 1 : 0, false))
                 .orElse(new Rank(0, true));
@@ -96,14 +96,14 @@ record RouterPriorityPlanner(
         return taking.stream().filter(router -> router.present() && router.priority() > RouterCoexistencePlanner.LAST);
     }
 
-    private boolean isGuarded() {
-        return service.site().isGuarded()
-                || userConfig.guards(
+    private boolean isProtected() {
+        return service.site().isProtected()
+                || userConfig.protects(
                         RouterCoexistencePlanner.qualified(service.middlewares().orElse(List.of())));
     }
 
-    private boolean servesAllUnguarded(UserDefinedRouter router) {
-        return takesAll(router) && !userConfig.guards(router) && !userConfig.redirects(router.middlewares());
+    private boolean servesAllUnprotected(UserDefinedRouter router) {
+        return takesAll(router) && !userConfig.protects(router) && !userConfig.redirects(router.middlewares());
     }
 
     private boolean takesAll(UserDefinedRouter router) {

@@ -16,14 +16,14 @@ import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
  *
  * @param version the release that it last reported
  * @param oldRules true if it last read rules in the syntax of Traefik 2
- * @param guards the user's routers that protected a service when they were last seen
+ * @param protectingRouters the user's routers that protected a service when they were last seen
  * @param tlsOptions the TLS options that the HTTPS entry point last had
  * @param entryPoints what last decided the TLS of a host at each entry point
  */
 record SavedTraefikState(
         Optional<TraefikVersion> version,
         Optional<Boolean> oldRules,
-        List<UserDefinedRouter> guards,
+        List<UserDefinedRouter> protectingRouters,
         Optional<String> tlsOptions,
         List<EntryPointTls> entryPoints) {
     static final SavedTraefikState NOTHING =
@@ -37,24 +37,24 @@ record SavedTraefikState(
             Optional<String> version,
             Optional<Boolean> oldRules,
             Optional<String> tlsOptions,
-            List<GuardingRouter> guards,
+            List<ProtectingRouter> guards,
             Optional<List<EntryPointTls>> entryPoints)
             implements JsonRecord {
-        SavedTraefikState toMemory() {
+        SavedTraefikState toState() {
             return new SavedTraefikState(
                     version.flatMap(TraefikVersion::parse),
                     oldRules,
-                    guards.stream().map(GuardingRouter::toRouter).toList(),
+                    guards.stream().map(ProtectingRouter::toRouter).toList(),
                     tlsOptions,
                     entryPoints.orElse(List.of()));
         }
     }
 
     @RegisterForReflection
-    private record GuardingRouter(String name, String rule, boolean ownTls, int priority, List<String> middlewares)
+    private record ProtectingRouter(String name, String rule, boolean ownTls, int priority, List<String> middlewares)
             implements SkipIfInvalidRecord {
-        static GuardingRouter of(UserDefinedRouter router) {
-            return new GuardingRouter(
+        static ProtectingRouter of(UserDefinedRouter router) {
+            return new ProtectingRouter(
                     router.name(), router.text(), router.ownTls(), router.priority(), router.middlewares());
         }
 
@@ -65,7 +65,7 @@ record SavedTraefikState(
     }
 
     SavedTraefikState {
-        guards = List.copyOf(guards);
+        protectingRouters = List.copyOf(protectingRouters);
     }
 
     /**
@@ -73,7 +73,7 @@ record SavedTraefikState(
      * read.
      */
     static SavedTraefikState read(Path stateDirectory) {
-        return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toMemory).orElse(NOTHING);
+        return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toState).orElse(NOTHING);
     }
 
     void write(Path stateDirectory) throws IOException {
@@ -83,7 +83,7 @@ record SavedTraefikState(
                         version.map(TraefikVersion::toString),
                         oldRules,
                         tlsOptions,
-                        guards.stream().map(GuardingRouter::of).toList(),
+                        protectingRouters.stream().map(ProtectingRouter::of).toList(),
                         Optional.of(entryPoints).filter(known -> !known.isEmpty())));
     }
 }

@@ -33,7 +33,8 @@ public record UserDefinedRouter(
      */
     static final String UNKNOWN_KEY = "?key ";
 
-    // The prefix of a TCP router's name, and of the placeholder in {@code middlewares} that describes its access control.
+    // The prefix of a TCP router's name, and of the placeholder in {@code middlewares} that describes its access
+    // control.
     private static final String TCP = "?tcp ";
 
     /** At how many of the entry points of Outrider's routers a router competes with them. */
@@ -70,14 +71,14 @@ public record UserDefinedRouter(
      * A TCP router that is present and protects its hosts.
      *
      * @param hosts an HTTP rule for these hosts
-     * @param guard describes what keeps clients out
+     * @param accessControl describes what keeps clients out
      */
-    static UserDefinedRouter ofTcp(String name, String hosts, String guard) {
-        return of(TCP + name, hosts, List.of(TCP + guard), false, 0);
+    static UserDefinedRouter ofTcp(String name, String hosts, String accessControl) {
+        return of(TCP + name, hosts, List.of(TCP + accessControl), false, 0);
     }
 
     /** Describes the access control if this is a TCP router. */
-    Optional<String> tcpGuard() {
+    Optional<String> tcpAccessControl() {
         return middlewares.stream()
                 .filter(name -> name.startsWith(TCP))
                 .map(name -> name.substring(TCP.length()))

@@ -115,14 +115,14 @@ public record UserTraefikConfiguration(
     }
 
     /** Returns true if one of these middlewares, or a part of one, may keep a client out. */
-    public boolean guards(List<String> names) {
+    public boolean protects(List<String> names) {
         return RouterChainResolver.flatten(Protocol.HTTP, middlewares, names).stream()
-                .anyMatch(Middleware::guards);
+                .anyMatch(Middleware::controlsAccess);
     }
 
     /** Returns true if the router may keep a client out. */
-    public boolean guards(UserDefinedRouter router) {
-        return router.ownTls() || guards(router.middlewares());
+    public boolean protects(UserDefinedRouter router) {
+        return router.ownTls() || protects(router.middlewares());
     }
 
     /** Returns true if one of these middlewares is a redirect. */

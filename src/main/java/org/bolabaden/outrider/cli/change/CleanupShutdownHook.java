@@ -14,31 +14,31 @@ final class CleanupShutdownHook implements AutoCloseable {
     private final Thread worker = Thread.currentThread();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread hook = new Thread(this::await, "end");
-    private volatile boolean asked;
+    private volatile boolean stopRequested;
 
     CleanupShutdownHook() {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     private void await() {
-        asked = true;
+        stopRequested = true;
         worker.interrupt();
         try {
             ended.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Returns whether the program was asked to stop. */
-    boolean isAsked() {
-        return asked;
+    boolean isStopRequested() {
+        return stopRequested;
     }
 
     @Override
     public void close() {
         ended.countDown();
-        if (!asked) {
+        if (!stopRequested) {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException endsNow) {

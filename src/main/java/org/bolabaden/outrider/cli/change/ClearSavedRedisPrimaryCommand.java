@@ -20,12 +20,13 @@ public final class ClearSavedRedisPrimaryCommand extends JsonOutputBaseCommand {
     public Integer call() throws Exception {
         SidecarClient sidecar = sidecar();
         sidecar.delete("/api/v1/primaries/" + SidecarClient.encode(service));
-        ServiceJson.Service now =
+        ServiceJson.Service current =
                 sidecar.get("/api/v1/services/" + SidecarClient.encode(service), ServiceJson.Service.class);
-        boolean offered = now.primary().flatMap(PrimaryJson.Primary::backend).isPresent();
-        return tell(now, offered, terminal -> {
-            terminal.say("this node has forgotten the saved primary of " + now.name());
-            now.primary().ifPresent(primary -> RedisPrimaryText.explain(terminal, primary));
+        boolean offered =
+                current.primary().flatMap(PrimaryJson.Primary::backend).isPresent();
+        return tell(current, offered, terminal -> {
+            terminal.say("this node has forgotten the saved primary of " + current.name());
+            current.primary().ifPresent(primary -> RedisPrimaryText.explain(terminal, primary));
         });
     }
 }

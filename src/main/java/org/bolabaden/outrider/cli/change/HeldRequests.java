@@ -90,7 +90,7 @@ final class HeldRequests {
     /**
      * Returns true unless the replacement itself may have failed requests, which then say nothing of the new release.
      */
-    boolean hasSparedAll() {
+    boolean protectedAll() {
         return complete;
     }
 

@@ -27,37 +27,38 @@ record ReadinessWait(
         SidecarClient sidecar,
         RedeployAffectedBackends target,
         ReplacedContainers containers,
-        RedeploySmokeCheck page,
+        RedeploySmokeCheck smokeCheck,
         boolean hurried) {
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
-    private static final int PROOFS = 2;
+    private static final int REQUIRED_PASSES = 2;
     /** Within this time the sidecar and Traefik have heard of Docker's last event. */
     private static final Duration SETTLING = Duration.ofSeconds(1);
 
     /** Waits for the new container. Returns empty once it is healthy, or the time waited if the limit ran out first. */
-    Optional<Duration> failsAfter(ReadinessDeadline limit) throws InterruptedException {
+    Optional<Duration> failsAfter(ReadinessDeadline deadline) throws InterruptedException {
         Instant begin = Instant.now();
         long start = System.nanoTime();
         Duration waited = Duration.ZERO;
         Map<String, Set<Instant>> passed = new TreeMap<>();
         Deadline settled = Deadline.after(SETTLING);
-        for (ReadinessDeadline left = limit; !left.isOver(); ) {
+        for (ReadinessDeadline left = deadline; !left.isOver(); ) {
             Optional<UnreadyContainer> unready = containers.unready();
-            List<ServiceJson.Backend> present = now();
+            List<ServiceJson.Backend> present = currentBackends();
             if (!areAll(present.stream().filter(ReadinessWait::isHealthy).toList())) {
                 settled = Deadline.after(SETTLING.plus(POLL));
             }
             boolean checked = hurried ? settled.hasPassed() : passes(present, passed, begin);
-            if (unready.isEmpty() && page.passes() && checked && page.passesNow()) {
+            if (unready.isEmpty() && smokeCheck.passes() && checked && smokeCheck.passesNow()) {
                 return Optional.empty();
             }
             Thread.sleep(POLL);
-            Duration turn = Duration.ofNanos(System.nanoTime() - start).minus(waited);
-            waited = waited.plus(turn);
-            left = left.after(turn, unready.filter(UnreadyContainer::starting).isPresent());
+            Duration iteration = Duration.ofNanos(System.nanoTime() - start).minus(waited);
+            waited = waited.plus(iteration);
+            left = left.after(
+                    iteration, unready.filter(UnreadyContainer::starting).isPresent());
         }
-        return Optional.of(waited.compareTo(limit.total()) < 0 ? waited : limit.total());
+        return Optional.of(waited.compareTo(deadline.total()) < 0 ? waited : deadline.total());
     }
 
     /**
@@ -65,22 +66,22 @@ record ReadinessWait(
      */
     private boolean passes(List<ServiceJson.Backend> present, Map<String, Set<Instant>> passed, Instant begin) {
         for (ServiceJson.Backend backend : present) {
-            Set<Instant> proofs =
+            Set<Instant> passes =
                     passed.computeIfAbsent(RedeployAffectedBackends.id(backend), first -> new HashSet<>());
             backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
                 if (!check.passed()) {
-                    proofs.clear();
+                    passes.clear();
                 } else if (isHealthy(backend)) {
-                    proofs.add(check.at());
+                    passes.add(check.at());
                 }
             });
         }
-        List<ServiceJson.Backend> proven = present.stream()
+        List<ServiceJson.Backend> healthy = present.stream()
                 .filter(backend -> passed.getOrDefault(RedeployAffectedBackends.id(backend), Set.of())
                                 .size()
-                        >= PROOFS)
+                        >= REQUIRED_PASSES)
                 .toList();
-        return areAll(proven);
+        return areAll(healthy);
     }
 
     /** Updates in quick succession make a backend count as flapping, which says nothing of its release. */
@@ -90,9 +91,9 @@ record ReadinessWait(
     }
 
     /** A container that publishes another port is another backend, so they are counted and not compared. */
-    private boolean areAll(List<ServiceJson.Backend> proven) {
+    private boolean areAll(List<ServiceJson.Backend> healthy) {
         return target.services().stream()
-                .allMatch(service -> count(proven, service) >= Math.max(1, count(target.backends(), service)));
+                .allMatch(service -> count(healthy, service) >= Math.max(1, count(target.backends(), service)));
     }
 
     private static long count(List<ServiceJson.Backend> backends, ServiceJson.Service service) {
@@ -105,7 +106,7 @@ record ReadinessWait(
      * Returns the target's local backends as they are now. A backend whose labels are gone is missing, and the list is
      * empty while the sidecar restarts.
      */
-    private List<ServiceJson.Backend> now() {
+    private List<ServiceJson.Backend> currentBackends() {
         Set<String> services =
                 target.services().stream().map(ServiceJson.Service::name).collect(Collectors.toSet());
         try {
@@ -120,23 +121,24 @@ record ReadinessWait(
     }
 
     /** Returns why the new container is not healthy, according to Docker or to the last checks. */
-    String trouble() {
+    String fault() {
         return containers
                 .unready()
                 .map(UnreadyContainer::toString)
                 .or(this::gone)
-                .or(page::fault)
+                .or(smokeCheck::fault)
                 .orElseGet(this::failedChecks);
     }
 
     private Optional<String> gone() {
-        return now().stream().allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))
+        return currentBackends().stream()
+                        .allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))
                 ? Optional.of("its container has exited, or lacks its Traefik labels")
                 : Optional.empty();
     }
 
     private String failedChecks() {
-        String faults = now().stream()
+        String faults = currentBackends().stream()
                 .flatMap(backend -> backend.lastCheck().stream())
                 .flatMap(check -> check.reason().stream())
                 .distinct()

@@ -64,9 +64,10 @@ record RedeployAffectedBackends(
             DrainsLeftByFailedRedeploys left)
             throws IOException {
         List<Candidate> all = candidates(services, applications);
-        List<Candidate> found = all.stream().filter(one -> one.isCalled(name)).toList();
+        List<Candidate> found =
+                all.stream().filter(candidate -> candidate.isCalled(name)).toList();
         if (found.isEmpty()) {
-            found = all.stream().filter(one -> one.begins(name)).toList();
+            found = all.stream().filter(candidate -> candidate.begins(name)).toList();
         }
         List<Candidate> here = found.stream().filter(Candidate::isHere).toList();
         List<Candidate> meant = here.isEmpty() ? found : here;
@@ -171,7 +172,7 @@ record RedeployAffectedBackends(
 
     private static String names(List<Candidate> candidates) {
         List<String> names = candidates.stream()
-                .flatMap(one -> one.services().stream())
+                .flatMap(candidate -> candidate.services().stream())
                 .map(ServiceJson.Service::name)
                 .distinct()
                 .toList();
@@ -183,7 +184,7 @@ record RedeployAffectedBackends(
 
     private static String nodes(List<Candidate> candidates) {
         return candidates.stream()
-                .flatMap(one -> one.services().stream())
+                .flatMap(candidate -> candidate.services().stream())
                 .flatMap(service -> service.backends().stream())
                 .map(ServiceJson.Backend::node)
                 .distinct()

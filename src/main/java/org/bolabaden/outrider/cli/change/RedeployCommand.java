@@ -64,8 +64,8 @@ public final class RedeployCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        Terminal terminal = terminal().aside();
-        ReadinessDeadline limit = timeout == null
+        Terminal terminal = terminal().toStderr();
+        ReadinessDeadline deadline = timeout == null
                 ? ReadinessDeadline.USUAL
                 : DurationText.parse(timeout)
                         .map(ReadinessDeadline::of)
@@ -103,10 +103,10 @@ public final class RedeployCommand extends BaseCommand {
                                     target,
                                     Stream.concat(Stream.of(name), Stream.of(typed.split(" ")))
                                             .toList()),
-                            new Redeployment.Manner(
+                            new Redeployment.Options(
                                     anyway || downtime,
                                     throughTraefik,
-                                    limit,
+                                    deadline,
                                     System.getenv().containsKey("BOLABADEN_LOGS")),
                             new HeldRequests(terminal, lease, holdLimit),
                             closed)

@@ -29,7 +29,7 @@ record RedeployFailedRequestsCheck(SidecarClient sidecar, RedeployAffectedBacken
         return before.flatMap(first -> totals(sidecar, target)
                         .map(last ->
                                 new Traffic(last.requests() - first.requests(), last.errors() - first.errors(), 0)))
-                .filter(grown -> isWorse(grown, usual));
+                .filter(during -> isWorse(during, usual));
     }
 
     static boolean isWorse(Traffic during, Traffic usual) {

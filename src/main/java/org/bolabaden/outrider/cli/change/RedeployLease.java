@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.stages.RedeployHolds;
  */
 final class RedeployLease implements AutoCloseable {
     private static final String PATH = "/api/v1/redeploys";
-    private static final Duration RENEWING = RedeployHolds.LEASE.dividedBy(5);
+    private static final Duration RENEW_INTERVAL = RedeployHolds.LEASE.dividedBy(5);
 
     private final SidecarClient sidecar;
     private final RedeploysResource.RedeployLock lock;
@@ -66,7 +66,7 @@ final class RedeployLease implements AutoCloseable {
     private void renew() {
         try {
             while (true) {
-                Thread.sleep(RENEWING);
+                Thread.sleep(RENEW_INTERVAL);
                 renewNow();
             }
         } catch (InterruptedException closed) {
@@ -75,7 +75,7 @@ final class RedeployLease implements AutoCloseable {
     }
 
     void renewNow() {
-        tell(() -> sidecar.post(path("/renewals")));
+        tryCall(() -> sidecar.post(path("/renewals")));
     }
 
     private String path(String step) {
@@ -114,7 +114,7 @@ final class RedeployLease implements AutoCloseable {
         if (!closed) {
             closed = true;
             renewals.interrupt();
-            tell(() -> sidecar.delete(path("")));
+            tryCall(() -> sidecar.delete(path("")));
         }
     }
 
@@ -122,7 +122,7 @@ final class RedeployLease implements AutoCloseable {
         void make() throws IOException;
     }
 
-    private static void tell(Call call) {
+    private static void tryCall(Call call) {
         try {
             call.make();
         } catch (IOException endsByItself) {

@@ -33,7 +33,7 @@ final class RedeploySmokeCheck {
                 .map(ServiceJson.Service::name)
                 .toList();
         judgedBefore = sites.stream()
-                .filter(site -> !ask(site).outcome().equals("unknown"))
+                .filter(site -> !probe(site).outcome().equals("unknown"))
                 .collect(Collectors.toSet());
     }
 
@@ -58,13 +58,13 @@ final class RedeploySmokeCheck {
     }
 
     private Optional<String> faultOf(String site) {
-        CopiesResource.CopyTrial trial = ask(site);
+        CopiesResource.CopyTrial trial = probe(site);
         boolean passed =
                 trial.outcome().equals("serves") || (trial.outcome().equals("unknown") && !judgedBefore.contains(site));
         return passed ? Optional.empty() : Optional.of(trial.text());
     }
 
-    private CopiesResource.CopyTrial ask(String site) {
+    private CopiesResource.CopyTrial probe(String site) {
         try {
             JsonNode response = sidecar.post("/api/v1/copies/" + SidecarClient.encode(site) + "/trials");
             return new CopiesResource.CopyTrial(

@@ -48,7 +48,7 @@ final class Redeployment {
     private final SidecarClient sidecar;
     private final RedeployAffectedBackends target;
     private final ReplacedContainers containers;
-    private final Manner options;
+    private final Options options;
     private final HeldRequests requests;
     private final ClosedSites closed;
     private final String name;
@@ -61,12 +61,12 @@ final class Redeployment {
      *
      * @param anyway whether to continue although some clients will find no backend
      * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
-     * @param limit how long to wait for the new container; its timeout also limits the wait for sessions to end
+     * @param deadline how long to wait for the new container; its timeout also limits the wait for sessions to end
      * @param wrapped whether the installer's wrapper prints a container's log
      */
-    record Manner(boolean anyway, boolean throughTraefik, ReadinessDeadline limit, boolean wrapped) {
+    record Options(boolean anyway, boolean throughTraefik, ReadinessDeadline deadline, boolean wrapped) {
         Duration timeout() {
-            return limit.timeout();
+            return deadline.timeout();
         }
     }
 
@@ -75,7 +75,7 @@ final class Redeployment {
             Terminal terminal,
             SidecarClient sidecar,
             ReplacedContainers containers,
-            Manner options,
+            Options options,
             HeldRequests requests,
             ClosedSites closed) {
         this.requests = requests;
@@ -90,7 +90,7 @@ final class Redeployment {
 
     /** Runs the redeployment and returns the exit code. */
     int run(List<String> command, String typed) throws Exception {
-        try (CleanupShutdownHook end = new CleanupShutdownHook()) {
+        try (CleanupShutdownHook shutdownHook = new CleanupShutdownHook()) {
             try {
                 drain();
                 return replace(command, typed);
@@ -104,7 +104,7 @@ final class Redeployment {
                     undrain();
                     terminal.say("interrupted; the container was not changed");
                 }
-                if (interrupted && end.isAsked()) {
+                if (interrupted && shutdownHook.isStopRequested()) {
                     return BaseCommand.UNHEALTHY;
                 }
                 throw failed;
@@ -120,14 +120,14 @@ final class Redeployment {
         List<String> alone = target.alone();
         closed.byOperator().forEach(site -> terminal.say(site + " is closed for maintenance, and stays closed"));
         for (ServiceJson.Backend backend : target.backends()) {
-            String one = RedeployAffectedBackends.id(backend);
-            if (target.leftOut().contains(one)) {
+            String id = RedeployAffectedBackends.id(backend);
+            if (target.leftOut().contains(id)) {
                 continue;
             }
-            if (before.containsKey(one)) {
-                terminal.say(one + " is already drained, and stays drained");
+            if (before.containsKey(id)) {
+                terminal.say(id + " is already drained, and stays drained");
             } else if (!alone.contains(backend.service())) {
-                drain(one);
+                drain(id);
             }
         }
         if (!drained.isEmpty()) {
@@ -182,16 +182,16 @@ final class Redeployment {
     }
 
     private List<Drain> busy() throws IOException {
-        Map<String, Drain> now = drains();
+        Map<String, Drain> drains = drains();
         return drained.stream()
-                .flatMap(one -> Optional.ofNullable(now.get(one)).stream())
+                .flatMap(id -> Optional.ofNullable(drains.get(id)).stream())
                 .filter(drain -> !DrainText.isOut(drain))
                 .toList();
     }
 
     private int replace(List<String> command, String typed) throws Exception {
-        RedeployFailedRequestsCheck clients = RedeployFailedRequestsCheck.fromNow(sidecar, target);
-        ReadinessWait response = new ReadinessWait(
+        RedeployFailedRequestsCheck requestsCheck = RedeployFailedRequestsCheck.fromNow(sidecar, target);
+        ReadinessWait readiness = new ReadinessWait(
                 sidecar, target, containers, new RedeploySmokeCheck(sidecar, target), requests.areHeld());
         Optional<String> goodImage = containers
                 .image()
@@ -206,7 +206,7 @@ final class Redeployment {
         }
 
         Optional<Duration> failedAfter = ProgressSpinner.during(
-                terminal, "waiting until " + name + " answers", () -> response.failsAfter(options.limit()));
+                terminal, "waiting until " + name + " answers", () -> readiness.failsAfter(options.deadline()));
         drained.addAll(target.leftOut());
         if (failedAfter.isEmpty()) {
             undrain();
@@ -214,13 +214,13 @@ final class Redeployment {
             boolean wasOut = !drained.isEmpty() || !closed.byBadRelease().isEmpty();
             terminal.say(terminal.good(name + " answers" + (wasOut ? ", and is back" : "")));
             requests.release();
-            boolean judged = requests.hasSparedAll() && target.names().stream().noneMatch(closed::includes);
-            return judged && haveFailed(clients) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
+            boolean judged = requests.protectedAll() && target.names().stream().noneMatch(closed::includes);
+            return judged && haveFailed(requestsCheck) && exit == 0 ? BaseCommand.UNHEALTHY : exit;
         }
         terminal.say(terminal.bad(
-                name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + response.trouble()));
+                name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + readiness.fault()));
         keepOut();
-        List<String> shut = keepClosed();
+        List<String> closedSites = keepClosed();
         requests.release();
         Optional<String> container = containers.newest();
         if (container.isPresent()) {
@@ -228,7 +228,7 @@ final class Redeployment {
         }
         terminal.say("to roll back, undo your change"
                 + goodImage.map(image -> " (the image was " + image + ")").orElse("")
-                + (drained.isEmpty() && shut.isEmpty() ? ", and run: " + typed : ", and repeat this command"));
+                + (drained.isEmpty() && closedSites.isEmpty() ? ", and run: " + typed : ", and repeat this command"));
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
     }
 
@@ -249,9 +249,9 @@ final class Redeployment {
                 terminal.say(String.valueOf(refused.getMessage()));
             }
         }
-        Map<String, Drain> now = drains();
-        List<String> sites = ClosedSites.among(target.names(), List.copyOf(now.values())).byBadRelease().stream()
-                .flatMap(service -> Stream.ofNullable(now.get(service)).flatMap(drain -> drain.closes().stream()))
+        Map<String, Drain> drains = drains();
+        List<String> sites = ClosedSites.among(target.names(), List.copyOf(drains.values())).byBadRelease().stream()
+                .flatMap(service -> Stream.ofNullable(drains.get(service)).flatMap(drain -> drain.closes().stream()))
                 .map(DrainsJson.ClosedSite::site)
                 .distinct()
                 .toList();
@@ -281,9 +281,9 @@ final class Redeployment {
             return;
         }
         try {
-            for (String one : drained) {
+            for (String id : drained) {
                 sidecar.put(
-                        path(one),
+                        path(id),
                         JsonNodeFactory.instance
                                 .objectNode()
                                 .put("reason", DrainsLeftByFailedRedeploys.reason(target.name())));
@@ -295,15 +295,15 @@ final class Redeployment {
     }
 
     /** The new container's first clients count too. */
-    private boolean haveFailed(RedeployFailedRequestsCheck clients) throws Exception {
-        if (clients.before().isEmpty()) {
+    private boolean haveFailed(RedeployFailedRequestsCheck requestsCheck) throws Exception {
+        if (requestsCheck.before().isEmpty()) {
             terminal.say("no proxy of this node counts the requests for " + name
                     + ", so Outrider cannot tell whether any failed");
             return false;
         }
         Optional<Traffic> failed = ProgressSpinner.during(terminal, "watching the first requests for errors", () -> {
             Thread.sleep(options.throughTraefik() ? TRAEFIK_COUNTS : HAPROXY_COUNTS);
-            return clients.failed();
+            return requestsCheck.failed();
         });
         failed.ifPresent(traffic ->
                 terminal.say(terminal.bad(traffic.errors() + " of " + traffic.requests() + " requests for " + name
@@ -327,9 +327,9 @@ final class Redeployment {
     }
 
     private void undrain() throws IOException {
-        for (String one : drained) {
+        for (String id : drained) {
             try {
-                sidecar.delete(path(one));
+                sidecar.delete(path(id));
             } catch (SidecarClient.RefusedException over) {
                 terminal.say(String.valueOf(over.getMessage()));
             }
@@ -345,6 +345,6 @@ final class Redeployment {
     }
 
     private static String undrainCommands(List<String> targets) {
-        return targets.stream().map(one -> "outrider undrain " + one).collect(Collectors.joining("; "));
+        return targets.stream().map(target -> "outrider undrain " + target).collect(Collectors.joining("; "));
     }
 }

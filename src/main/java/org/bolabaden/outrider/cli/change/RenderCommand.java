@@ -74,7 +74,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
                 RenderPreviewPrinter.json(previews, diff),
                 !differs,
                 to -> new RenderPreviewPrinter(to, diff).print(previews));
-        return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
+        return previews.stream().allMatch(preview -> preview.errors().isEmpty()) ? exit : BAD_USAGE;
     }
 
     private OfflinePlan.Delivery delivery() throws Exception {
@@ -82,7 +82,7 @@ public final class RenderCommand extends JsonOutputBaseCommand {
         boolean shrinks =
                 allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
         boolean overwrites = overwrite || (force && !shrinks);
-        return (shrinks ? offline : offline.believable())
+        return (shrinks ? offline : offline.requireAccepted())
                 .delivery(overwrites ? OutputUpdater.Mode.FORCE : OutputUpdater.Mode.NORMAL);
     }
 

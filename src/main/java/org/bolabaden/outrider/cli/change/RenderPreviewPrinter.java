@@ -20,7 +20,7 @@ record RenderPreviewPrinter(Terminal terminal, boolean diff) {
     }
 
     private void print(RenderPreview preview) {
-        preview.problems().forEach(problem -> terminal.remark(terminal.bad(problem)));
+        preview.errors().forEach(error -> terminal.remark(terminal.bad(error)));
         preview.held().ifPresent(reason -> terminal.remark("warning: " + reason));
         if (diff) {
             preview.diff()
@@ -60,7 +60,7 @@ record RenderPreviewPrinter(Terminal terminal, boolean diff) {
                     .put("template", preview.template().input())
                     .put("differs", !preview.diff().isEmpty());
             preview.text().ifPresent(text -> node.put("text", diff ? shown(text) : text));
-            preview.problems().forEach(node.putArray("problems")::add);
+            preview.errors().forEach(node.putArray("problems")::add);
             preview.held().ifPresent(reason -> node.put("held", reason));
         }
         return list;

@@ -27,8 +27,10 @@ final class AcmeResolverCheck {
                 .filter(name -> resolvers.at(name, "acme").exists())
                 .toList();
         names.forEach(name -> checkChallenge(name, resolvers.at(name, "acme"), entryPoints, changes));
-        Optional<String> chosen = secure.map(one ->
-                        one.definition().at("http", "tls", "certResolver").text())
+        Optional<String> chosen = secure.map(entryPoint -> entryPoint
+                        .definition()
+                        .at("http", "tls", "certResolver")
+                        .text())
                 .filter(name -> !name.isEmpty())
                 .or(() -> names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty());
         if (chosen.isEmpty() && names.size() > 1) {
@@ -50,8 +52,9 @@ final class AcmeResolverCheck {
         }
         Optional.ofNullable(
                         entryPoints.get(acme.at("httpChallenge", "entryPoint").text()))
-                .filter(one -> !one.definition().at("allowACMEByPass").exists())
-                .map(one -> RequiredTraefikSetting.on("entryPoints", one.name(), "allowACMEByPass"))
+                .filter(entryPoint ->
+                        !entryPoint.definition().at("allowACMEByPass").exists())
+                .map(entryPoint -> RequiredTraefikSetting.on("entryPoints", entryPoint.name(), "allowACMEByPass"))
                 .filter(setting -> !changes.settings.contains(setting))
                 .ifPresent(changes.settings::add);
     }

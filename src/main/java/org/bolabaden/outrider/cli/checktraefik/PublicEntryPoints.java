@@ -28,7 +28,8 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
             TraefikContainer traefik, Map<String, EntryPoint> all, String address, RequiredTraefikChanges changes)
             throws TraefikInspectionException {
         Optional<EntryPoint> secure = behind(HTTPS, "websecure", traefik, all);
-        Optional<EntryPoint> plain = behind(HTTP, "web", traefik, all).filter(one -> !secure.equals(Optional.of(one)));
+        Optional<EntryPoint> plain =
+                behind(HTTP, "web", traefik, all).filter(entryPoint -> !secure.equals(Optional.of(entryPoint)));
         EntryPoint first = secure.or(() -> plain)
                 .orElseThrow(() ->
                         new TraefikInspectionException(traefik + " has no recognisable public entry point: expected"
@@ -44,7 +45,7 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
     private static Optional<EntryPoint> behind(
             int port, String usual, TraefikContainer traefik, Map<String, EntryPoint> all) {
         Optional<Integer> inside = traefik.ports().stream()
-                .filter(one -> one.published() == port)
+                .filter(published -> published.published() == port)
                 .map(Port::inside)
                 .findFirst();
         boolean elsewhere = all.containsKey(usual)
@@ -65,7 +66,7 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
             return entryPoint.port();
         }
         List<Integer> published = traefik.ports().stream()
-                .filter(one -> one.inside() == entryPoint.port() && isAt(one.address(), address))
+                .filter(port -> port.inside() == entryPoint.port() && isAt(port.address(), address))
                 .map(Port::published)
                 .toList();
         if (published.isEmpty()) {
@@ -91,7 +92,8 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
 
     /** Returns the entry points to which other nodes pass requests on. An entry point that only redirects gets none. */
     List<EntryPoint> ofHops() {
-        return Stream.of(secure, plain.filter(one -> one.redirect().isEmpty()))
+        return Stream.of(
+                        secure, plain.filter(entryPoint -> entryPoint.redirect().isEmpty()))
                 .flatMap(Optional::stream)
                 .toList();
     }

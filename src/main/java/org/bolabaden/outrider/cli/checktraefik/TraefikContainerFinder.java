@@ -16,7 +16,7 @@ final class TraefikContainerFinder {
         List<TraefikContainer> all = running.stream().map(TraefikContainer::new).toList();
         if (named.isPresent()) {
             return supported(all.stream()
-                    .filter(one -> one.name().equals(named.get()))
+                    .filter(container -> container.name().equals(named.get()))
                     .findFirst()
                     .orElseThrow(() -> new TraefikInspectionException(
                             "no container named " + named.get() + " runs: docker ps shows the names")));
@@ -28,9 +28,9 @@ final class TraefikContainerFinder {
                     "no container of Traefik runs on this host: start it, or name its container with --container");
         }
         List<TraefikContainer> chosen = traefiks.stream()
-                .filter(one -> traefiks.size() == 1
-                        || one.isInHostNetwork()
-                        || one.ports().stream().anyMatch(port -> port.published() == HTTPS))
+                .filter(container -> traefiks.size() == 1
+                        || container.isInHostNetwork()
+                        || container.ports().stream().anyMatch(port -> port.published() == HTTPS))
                 .toList();
         if (chosen.size() != 1) {
             throw new TraefikInspectionException("several containers of Traefik run ("

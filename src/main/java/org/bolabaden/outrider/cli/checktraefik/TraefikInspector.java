@@ -20,13 +20,13 @@ public record TraefikInspector(DockerInspection docker) {
      * @param spare the directory on the host for Outrider's files, if Traefik's file provider has none there
      * @throws IOException if Docker does not answer, or it is unknown what that Traefik needs
      */
-    public TraefikRequirements needs(Optional<String> container, TrustedProxyAddresses fleet, Path spare)
+    public TraefikRequirements requirements(Optional<String> container, TrustedProxyAddresses trusted, Path spare)
             throws IOException {
         TraefikContainer traefik = TraefikContainerFinder.among(docker.containers(), container);
         StaticConfiguration settings =
                 StaticConfiguration.of(traefik, path -> docker.file(traefik.name(), path.toString()));
         return new TraefikRequirements(
-                traefik, settings, openApi(traefik, settings).flatMap(TraefikInspector::version), fleet, spare);
+                traefik, settings, openApi(traefik, settings).flatMap(TraefikInspector::version), trusted, spare);
     }
 
     /**

@@ -34,25 +34,25 @@ public final class TraefikRequirements {
             TraefikContainer traefik,
             StaticConfiguration settings,
             Optional<TraefikVersion> running,
-            TrustedProxyAddresses fleet,
+            TrustedProxyAddresses trusted,
             Path spare)
             throws TraefikInspectionException {
         this.traefik = traefik;
         this.settings = settings;
         this.version = running.or(traefik::version);
-        this.address = fleet.own();
+        this.address = trusted.own();
         if (version.filter(known -> known.major() < OLDEST).isPresent()) {
             throw new TraefikInspectionException(traefik + " is Traefik " + version.orElseThrow()
                     + ", and Outrider needs Traefik 3: upgrade it first");
         }
-        fleet.checkSubnet(traefik);
+        trusted.checkSubnet(traefik);
         if (!settings.tree().at("api").exists()) {
             changes.settings.add(RequiredTraefikSetting.section("api"));
         }
         directory = FileProviderDirectory.find(traefik, settings.tree(), spare, changes);
         Map<String, EntryPoint> entryPoints = settings.entryPoints();
         ports = PublicEntryPoints.find(traefik, entryPoints, address, changes);
-        ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, changes));
+        ports.ofHops().forEach(entryPoint -> trusted.check(entryPoint, changes));
         resolver = AcmeResolverCheck.check(settings.tree(), entryPoints, ports.secure(), changes);
         warnOfRelease();
     }
@@ -91,8 +91,8 @@ public final class TraefikRequirements {
      * The lines for helm-free-deploy/lib/beside.sh, as KEY=VALUE. A key may repeat, and one without a value is left
      * out.
      */
-    public List<String> facts() {
-        List<String> facts = new ArrayList<>(List.of(
+    public List<String> variables() {
+        List<String> variables = new ArrayList<>(List.of(
                 "CONTAINER=" + traefik.name(),
                 "PROJECT=" + traefik.label("com.docker.compose.project"),
                 "COMPOSE_FILES=" + traefik.label(RequiredTraefikChangesText.COMPOSE_FILES),
@@ -106,9 +106,9 @@ public final class TraefikRequirements {
                                 ports.secure().isPresent() ? PublicEntryPoints.HTTP : ports.port(),
                                 "web"),
                 "CERT_RESOLVER=" + resolver.orElse("")));
-        directory.mounted().forEach((below, source) -> facts.add("MOUNT=" + source + ":" + below));
-        return facts.stream()
-                .filter(fact -> fact.indexOf('=') < fact.length() - 1)
+        directory.mounted().forEach((below, source) -> variables.add("MOUNT=" + source + ":" + below));
+        return variables.stream()
+                .filter(variable -> variable.indexOf('=') < variable.length() - 1)
                 .toList();
     }
 

@@ -92,7 +92,7 @@ public final class SidecarClient {
     }
 
     public JsonNode get(String path) throws IOException {
-        return ask(new Request(HttpMethod.GET, path, "application/json", "", TIMEOUT_MS));
+        return send(new Request(HttpMethod.GET, path, "application/json", "", TIMEOUT_MS));
     }
 
     public <T> T get(String path, Class<T> as) throws IOException {
@@ -101,7 +101,7 @@ public final class SidecarClient {
 
     /** Gets a response for which the sidecar first asks another program. */
     public <T> T await(String path, Class<T> as) throws IOException {
-        return ApiJsonMapper.read(ask(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
+        return ApiJsonMapper.read(send(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
     }
 
     public <T> List<T> list(String path, Class<T> of) throws IOException {
@@ -109,11 +109,11 @@ public final class SidecarClient {
     }
 
     /** Returns the lines of a text that the filter accepts. */
-    public List<String> lines(String path, Predicate<String> desired) throws IOException {
-        try (HttpExchange exchange = answer(new Request(HttpMethod.GET, path, "text/plain", "", TIMEOUT_MS))) {
+    public List<String> lines(String path, Predicate<String> filter) throws IOException {
+        try (HttpExchange exchange = open(new Request(HttpMethod.GET, path, "text/plain", "", TIMEOUT_MS))) {
             return new String(exchange.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(desired)
+                    .filter(filter)
                     .toList();
         }
     }
@@ -136,7 +136,7 @@ public final class SidecarClient {
     }
 
     private JsonNode change(HttpMethod method, String path, String content) throws IOException {
-        return ask(new Request(method, path, "application/json", content, CHANGE_TIMEOUT_MS));
+        return send(new Request(method, path, "application/json", content, CHANGE_TIMEOUT_MS));
     }
 
     public static String encode(String segment) {
@@ -145,8 +145,7 @@ public final class SidecarClient {
 
     /** Passes the JSON of each server-sent event to the listener, until the sidecar ends the stream. */
     public void follow(String path, Consumer<JsonNode> listener) throws IOException {
-        try (HttpExchange exchange =
-                        answer(new Request(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
+        try (HttpExchange exchange = open(new Request(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
                 BufferedReader in = new BufferedReader(new InputStreamReader(exchange, StandardCharsets.UTF_8))) {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 if (read.startsWith("data:")) {
@@ -156,14 +155,14 @@ public final class SidecarClient {
         }
     }
 
-    private JsonNode ask(Request request) throws IOException {
-        try (HttpExchange exchange = answer(request)) {
+    private JsonNode send(Request request) throws IOException {
+        try (HttpExchange exchange = open(request)) {
             return JsonTrees.parse(exchange);
         }
     }
 
     /** Sends the request and returns the response body, which the caller must close. */
-    private HttpExchange answer(Request request) throws IOException {
+    private HttpExchange open(Request request) throws IOException {
         Optional<BlockingConnection> unix = unixSocket(request);
         Map<String, String> headers =
                 new HashMap<>(Map.of("Host", settings.api().listen().toString(), "Accept", request.accept()));
@@ -186,7 +185,7 @@ public final class SidecarClient {
 
     private int status(HttpExchange exchange, Request request, Map<String, String> headers) throws IOException {
         try {
-            return exchange.ask(
+            return exchange.send(
                     request.method(), request.path(), headers, request.content().getBytes(StandardCharsets.UTF_8));
         } catch (IOException silent) {
             throw new NotRunningException(settings.api().listen(), silent);
@@ -265,6 +264,6 @@ public final class SidecarClient {
      * access or there is no socket.
      */
     private String remedy() {
-        return settings.commandSocket().flatMap(SocketPermissionHint::missing).orElse("");
+        return settings.commandSocket().flatMap(SocketPermissionHint::remedy).orElse("");
     }
 }

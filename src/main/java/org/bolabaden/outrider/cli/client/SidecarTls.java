@@ -24,11 +24,11 @@ import org.bolabaden.outrider.support.tls.PemFiles;
  */
 public final class SidecarTls implements X509TrustManager {
     private final List<X509Certificate> own;
-    private final List<X509TrustManager> authorities;
+    private final List<X509TrustManager> cas;
 
-    private SidecarTls(List<X509Certificate> own, List<X509TrustManager> authorities) {
+    private SidecarTls(List<X509Certificate> own, List<X509TrustManager> cas) {
         this.own = own;
-        this.authorities = authorities;
+        this.cas = cas;
     }
 
     /**
@@ -45,7 +45,7 @@ public final class SidecarTls implements X509TrustManager {
                             .flatMap(SidecarTls::trusting)
                             .toList());
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(shown(settings, tls), new TrustManager[] {trust}, null);
+            context.init(keyManagers(settings, tls), new TrustManager[] {trust}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("cannot set up TLS for the connection to the sidecar", impossible);
@@ -53,14 +53,14 @@ public final class SidecarTls implements X509TrustManager {
     }
 
     // Without client_ca_file no client certificate is needed, so the key is not read; it may belong to another user.
-    private static KeyManager[] shown(NodeSettings settings, NodeSettings.ApiTls tls) {
+    private static KeyManager[] keyManagers(NodeSettings settings, NodeSettings.ApiTls tls) {
         Optional<HealthCheckTlsSettings.Credentials> credentials =
                 tls.clientCa().isPresent() ? settings.clientCredentials() : Optional.empty();
         return credentials.map(PemFiles::credentials).orElse(new KeyManager[0]);
     }
 
     private static Stream<X509TrustManager> trusting(Path file) {
-        return Stream.of(PemFiles.authorities(file))
+        return Stream.of(PemFiles.cas(file))
                 .filter(X509TrustManager.class::isInstance)
                 .map(X509TrustManager.class::cast);
     }
@@ -72,9 +72,9 @@ public final class SidecarTls implements X509TrustManager {
             return;
         }
         List<String> why = new ArrayList<>();
-        for (X509TrustManager authority : authorities) {
+        for (X509TrustManager ca : cas) {
             try {
-                authority.checkServerTrusted(chain, type);
+                ca.checkServerTrusted(chain, type);
                 return;
             } catch (CertificateException refused) {
                 why.add(refused.getMessage());

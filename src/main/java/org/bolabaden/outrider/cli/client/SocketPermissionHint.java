@@ -12,10 +12,10 @@ final class SocketPermissionHint {
     private SocketPermissionHint() {}
 
     /**
-     * Returns a remedy for a user who cannot open the socket, as the end of a sentence. It is empty if the user can open
-     * the socket or the socket does not exist.
+     * Returns a remedy for a user who cannot open the socket, as the end of a sentence. It is empty if the user can
+     * open the socket or the socket does not exist.
      */
-    static Optional<String> missing(Path socket) {
+    static Optional<String> remedy(Path socket) {
         if (Files.notExists(socket) || Files.isWritable(socket)) {
             return Optional.empty();
         }

@@ -57,7 +57,7 @@ public record VulnerableProxyVersions(LocalDate asOf, List<Line> lines) {
     }
 
     /** Returns a warning if the running version is unsafe or too old. The warning names the version to update to. */
-    public Optional<String> doubt(String program, String running) {
+    public Optional<String> warning(String program, String running) {
         Matcher parts = VERSION.matcher(running);
         if (!parts.matches()) {
             return Optional.empty();

@@ -24,7 +24,7 @@ public final class Demo {
     /** How long an application that was slowed down needs for a page. */
     public static final Duration SLOW_RESPONSE = Duration.ofMillis(250);
 
-    private static final Duration ROUND = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(500);
 
     private final DemoOutput out;
     private final Options options;
@@ -60,10 +60,8 @@ public final class Demo {
 
     /** Runs the demo until it ends. Its processes are stopped when this program exits. */
     public Outcome run() throws IOException, InterruptedException {
-        Path desired = options.directory();
-        Path directory = (desired == null
-                        ? ScratchDirectory.create("outrider-demo-")
-                        : Files.createDirectories(desired))
+        Path given = options.directory();
+        Path directory = (given == null ? ScratchDirectory.create("outrider-demo-") : Files.createDirectories(given))
                 .toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(directory)));
         InstalledPrograms programs = InstalledPrograms.find();
@@ -126,9 +124,9 @@ public final class Demo {
     private void watch(RunningDemo demo, Deadline deadline) throws InterruptedException {
         String last = "";
         while (!deadline.hasPassed()) {
-            String table = demo.answers().text();
+            String table = demo.respondingNodes().text();
             // The pause comes first, so that the requests that Ctrl-C has broken are not shown.
-            Thread.sleep(ROUND);
+            Thread.sleep(POLL);
             if (!table.equals(last)) {
                 out.printWithTime("which node answers:\n" + table);
             }
@@ -152,12 +150,13 @@ public final class Demo {
 
     private boolean areFree(List<DemoNode> nodes, List<Integer> ports) {
         for (DemoNode node : nodes) {
-            for (Endpoint place : node.places(ports).toList()) {
-                try (ServerSocket probe = new ServerSocket()) {
-                    probe.setReuseAddress(true);
-                    probe.bind(new InetSocketAddress(place.host(), place.port()));
+            for (Endpoint endpoint : node.endpoints(ports).toList()) {
+                try (ServerSocket socket = new ServerSocket()) {
+                    socket.setReuseAddress(true);
+                    socket.bind(new InetSocketAddress(endpoint.host(), endpoint.port()));
                 } catch (IOException inUse) {
-                    out.print("demo: " + place + " is in use: stop the other demo, or the program that listens there");
+                    out.print(
+                            "demo: " + endpoint + " is in use: stop the other demo, or the program that listens there");
                     return false;
                 }
             }

@@ -51,7 +51,7 @@ record DemoNode(int number, Path directory) {
     }
 
     /** Returns the places at which the node listens: its HTTP interface, and these ports of its address. */
-    Stream<Endpoint> places(List<Integer> ports) {
+    Stream<Endpoint> endpoints(List<Integer> ports) {
         return Stream.concat(Stream.of(api()), ports.stream().map(port -> new Endpoint(address(), port)));
     }
 

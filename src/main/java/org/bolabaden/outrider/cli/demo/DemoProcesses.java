@@ -53,7 +53,7 @@ final class DemoProcesses implements AutoCloseable {
                 .start();
         jobs.put(job.name(), job);
         processes.put(job.name(), process);
-        Thread.ofVirtual().name("demo-" + job.name()).start(() -> watchOver(job, process));
+        Thread.ofVirtual().name("demo-" + job.name()).start(() -> supervise(job, process));
     }
 
     /** Ends the job of that name for good. */
@@ -78,11 +78,11 @@ final class DemoProcesses implements AutoCloseable {
         }
     }
 
-    private void watchOver(Job job, Process process) {
+    private void supervise(Job job, Process process) {
         try {
             process.waitFor();
             Thread.sleep(SIGNAL_DELAY);
-            if (isWanted(job, process)) {
+            if (shouldRun(job, process)) {
                 say("%s (pid %d) died; it is started again in %d s"
                         .formatted(job.name(), process.pid(), job.restartAfter().toSeconds()));
                 Thread.sleep(job.restartAfter());
@@ -96,13 +96,13 @@ final class DemoProcesses implements AutoCloseable {
     }
 
     private synchronized void restart(Job job, Process dead) throws IOException {
-        if (isWanted(job, dead)) {
+        if (shouldRun(job, dead)) {
             start(job);
             say("%s is back (pid %d)".formatted(job.name(), pid(job.name())));
         }
     }
 
-    private synchronized boolean isWanted(Job job, Process process) {
+    private synchronized boolean shouldRun(Job job, Process process) {
         return !stopping && process.equals(processes.get(job.name()));
     }
 

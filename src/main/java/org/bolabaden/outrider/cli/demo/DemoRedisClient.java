@@ -61,8 +61,8 @@ final class DemoRedisClient {
                         && Collections.frequency(askSentinel(node, "REPLICAS"), "ok") == others);
     }
 
-    private List<String> askSentinel(DemoNode node, String request) {
-        return ask(node, DemoRedis.SENTINEL_PORT, "SENTINEL " + request + " " + DemoRedis.NAME);
+    private List<String> askSentinel(DemoNode node, String subcommand) {
+        return ask(node, DemoRedis.SENTINEL_PORT, "SENTINEL " + subcommand + " " + DemoRedis.NAME);
     }
 
     /** Returns the lines of the replies, without that of the login. */

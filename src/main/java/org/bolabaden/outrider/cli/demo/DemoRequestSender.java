@@ -13,7 +13,7 @@ final class DemoRequestSender {
     private DemoRequestSender() {}
 
     /** Asks a node for a site. The demo's applications answer with the name of their own node. */
-    static DemoResponse visit(DemoNode node, String host) {
+    static DemoResponse getSite(DemoNode node, String host) {
         return get(new Endpoint(node.address(), DemoNode.EDGE_PORT), host, "/");
     }
 

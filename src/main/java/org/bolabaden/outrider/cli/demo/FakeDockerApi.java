@@ -47,11 +47,11 @@ final class FakeDockerApi {
     void list(List<Container> running) {
         if (!running.equals(containers)) {
             containers = List.copyOf(running);
-            watchers.forEach(this::tell);
+            watchers.forEach(this::sendEvent);
         }
     }
 
-    private synchronized void tell(HttpExchange watcher) {
+    private synchronized void sendEvent(HttpExchange watcher) {
         try {
             watcher.getResponseBody().write(EVENT);
             watcher.getResponseBody().flush();
@@ -69,7 +69,7 @@ final class FakeDockerApi {
             watchers.add(exchange);
             // Send an event at once, so that Traefik lists the containers again: one may have started between its first
             // listing and this subscription.
-            tell(exchange);
+            sendEvent(exchange);
             return;
         }
         try (exchange) {

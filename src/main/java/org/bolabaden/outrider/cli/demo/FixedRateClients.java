@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.cli.demo.RequestStats.Visit;
+import org.bolabaden.outrider.cli.demo.RequestStats.TimedResponse;
 
 /** Clients who arrive at a steady rate, whether or not earlier ones have their responses. Each request is timed. */
 final class FixedRateClients implements AutoCloseable {
@@ -18,10 +18,11 @@ final class FixedRateClients implements AutoCloseable {
     private static final long GAP_NANOS = Duration.ofSeconds(1).toNanos() / PER_SECOND;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final ConcurrentNavigableMap<Long, CompletableFuture<Visit>> byArrival = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, CompletableFuture<TimedResponse>> byArrival =
+            new ConcurrentSkipListMap<>();
 
     /** No client arrives while so many wait, so that a machine that is short of CPU can catch up. */
-    private final Semaphore room = new Semaphore(PER_SECOND / 2);
+    private final Semaphore permits = new Semaphore(PER_SECOND / 2);
 
     private final CompletableFuture<Void> arrivals;
     private volatile boolean closed;
@@ -33,18 +34,18 @@ final class FixedRateClients implements AutoCloseable {
     private void arrive(Supplier<DemoResponse> request) {
         while (!closed) {
             long now = System.nanoTime();
-            if (room.tryAcquire()) {
-                byArrival.put(now, CompletableFuture.supplyAsync(() -> visit(request), threads));
+            if (permits.tryAcquire()) {
+                byArrival.put(now, CompletableFuture.supplyAsync(() -> send(request), threads));
             }
             LockSupport.parkNanos(GAP_NANOS - Math.floorMod(now, GAP_NANOS));
         }
     }
 
-    private Visit visit(Supplier<DemoResponse> request) {
+    private TimedResponse send(Supplier<DemoResponse> request) {
         long began = System.nanoTime();
         DemoResponse response = request.get();
-        room.release();
-        return new Visit(response, Duration.ofNanos(System.nanoTime() - began));
+        permits.release();
+        return new TimedResponse(response, Duration.ofNanos(System.nanoTime() - began));
     }
 
     /** Returns the requests that begin from now on for so long. */

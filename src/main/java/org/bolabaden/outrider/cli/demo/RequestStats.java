@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** What the clients got in one span of time. */
-record RequestStats(List<Visit> all) {
-    record Visit(DemoResponse response, Duration took) {}
+record RequestStats(List<TimedResponse> all) {
+    record TimedResponse(DemoResponse response, Duration took) {}
 
     long percentServedBy(String node) {
         long served = all.stream()
-                .map(Visit::response)
+                .map(TimedResponse::response)
                 .filter(new DemoResponse(true, node)::equals)
                 .count();
         return Math.round(100.0 * served / Math.max(1, all.size()));
@@ -17,10 +17,10 @@ record RequestStats(List<Visit> all) {
 
     /** Tells the mean time of the good responses, that node's share, and the failures. */
     String summary(String node) {
-        List<Visit> good =
-                all.stream().filter(visit -> visit.response().served()).toList();
+        List<TimedResponse> good =
+                all.stream().filter(timed -> timed.response().served()).toList();
         double mean = good.stream()
-                .mapToLong(visit -> visit.took().toMillis())
+                .mapToLong(timed -> timed.took().toMillis())
                 .average()
                 .orElse(0);
         return "%d ms on average, %d %% served by %s. %d of %d requests failed."

@@ -38,10 +38,10 @@ record RunningDemo(DemoFleet fleet, Optional<DemoRedisClient> redis, DemoProcess
     DemoResponse ask(DemoNode via, String name) {
         return redis.isPresent() && name.equals(DemoRedis.NAME)
                 ? redis.get().write(via)
-                : DemoRequestSender.visit(via, name);
+                : DemoRequestSender.getSite(via, name);
     }
 
-    RespondingNodeTable answers() {
+    RespondingNodeTable respondingNodes() {
         return RespondingNodeTable.ask(names(), nodes(), this::ask);
     }
 

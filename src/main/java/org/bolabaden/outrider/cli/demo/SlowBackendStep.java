@@ -45,19 +45,19 @@ final class SlowBackendStep {
                 .formatted(FixedRateClients.PER_SECOND, witness.node().name(), SITE));
         try (FixedRateClients clients = new FixedRateClients(() -> demo.ask(witness.node(), SITE))) {
             // The first responses of a cold backend may cost it some weight.
-            tellVisits(
+            tellStats(
                     "before: ",
                     wait.forValue(
                             "both backends to share the traffic",
                             () -> Optional.of(clients.next(SPAN))
-                                    .filter(visits -> hasFullShare(victim, visits) && hasFullShare(other, visits))));
+                                    .filter(stats -> hasFullShare(victim, stats) && hasFullShare(other, stats))));
             Evidence evidence = slowDown(clients);
-            tellVisits(
+            tellStats(
                     "after:  ",
                     wait.forValue(
                             "the traffic to follow the weights",
                             () -> Optional.of(clients.next(SPAN))
-                                    .filter(visits -> !hasFullShare(victim, visits) && hasFullShare(other, visits))));
+                                    .filter(stats -> !hasFullShare(victim, stats) && hasFullShare(other, stats))));
             tell.accept("event:  " + evidence.event());
             tell.accept("metric: " + evidence.metric());
         }
@@ -73,7 +73,7 @@ final class SlowBackendStep {
                 .formatted(SITE, victim.name(), Demo.SLOW_RESPONSE.toMillis()));
         wait.forValue("a lower weight in HAProxy", () -> weights().filter(Weights::hasFallen));
         long fell = System.nanoTime();
-        tellVisits("during: ", clients.between(began, fell));
+        tellStats("during: ", clients.between(began, fell));
         // The weight falls in steps.
         Deadline settled = Deadline.after(SPAN);
         wait.until("the weight to settle", settled::hasPassed);
@@ -101,11 +101,11 @@ final class SlowBackendStep {
         return witness.weights(SITE, victim, other);
     }
 
-    private static boolean hasFullShare(DemoNode node, RequestStats visits) {
-        return visits.percentServedBy(node.name()) >= FULL_SHARE;
+    private static boolean hasFullShare(DemoNode node, RequestStats stats) {
+        return stats.percentServedBy(node.name()) >= FULL_SHARE;
     }
 
-    private void tellVisits(String when, RequestStats visits) {
-        tell.accept(when + visits.summary(victim.name()));
+    private void tellStats(String when, RequestStats stats) {
+        tell.accept(when + stats.summary(victim.name()));
     }
 }

@@ -53,7 +53,7 @@ final class Tour {
             step("The Redis primary is killed, and the writes follow.", programs.whyNoRedis(), this::killPrimary);
         } catch (MissedException missed) {
             tell(String.valueOf(missed.getMessage()));
-            out.print(demo.answers().text());
+            out.print(demo.respondingNodes().text());
             return false;
         } finally {
             Files.deleteIfExists(victim.slowFile(demo.fleet().siteJob()));
@@ -78,13 +78,14 @@ final class Tour {
         tell("The nodes are starting ...");
         String metric = metric("outrider_service_healthy_backends", 2, SITE);
         RespondingNodeTable table = wait.forValue(
-                "every node to answer", () -> Optional.of(demo.answers()).filter(RespondingNodeTable::allServed));
+                "every node to answer",
+                () -> Optional.of(demo.respondingNodes()).filter(RespondingNodeTable::allServed));
         String took = seconds(demo.began(), System.nanoTime());
         out.print(table.text());
         List<String> names = demo.names();
-        AtomicInteger turn = new AtomicInteger();
+        AtomicInteger next = new AtomicInteger();
         try (FailureCountingClients clients = new FailureCountingClients(
-                demo.nodes(), node -> demo.ask(node, names.get(turn.getAndIncrement() % names.size())))) {
+                demo.nodes(), node -> demo.ask(node, names.get(next.getAndIncrement() % names.size())))) {
             wait.forValue("requests to succeed consistently", clients::steadySince);
             tell("All nodes answer " + took + " after the start. Since then " + clients.failures("requests"));
         }

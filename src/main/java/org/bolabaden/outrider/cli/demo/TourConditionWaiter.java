@@ -30,10 +30,10 @@ final class TourConditionWaiter {
     }
 
     /** Polls until there is a value, and returns it. {@code expected} completes the words "waited for". */
-    <T> T forValue(String expected, Supplier<Optional<T>> look) throws MissedException {
+    <T> T forValue(String expected, Supplier<Optional<T>> poll) throws MissedException {
         Deadline deadline = Deadline.after(TIMEOUT);
         while (!endOfDemo.hasPassed()) {
-            Optional<T> seen = look.get();
+            Optional<T> seen = poll.get();
             if (seen.isPresent()) {
                 return seen.get();
             }

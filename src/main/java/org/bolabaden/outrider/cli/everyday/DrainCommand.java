@@ -71,12 +71,12 @@ public final class DrainCommand extends JsonOutputBaseCommand {
         drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
         if (!json()) {
             terminal.say(DrainText.sentence(drain));
-            DrainText.look(drain).ifPresent(terminal::say);
+            DrainText.preview(drain).ifPresent(terminal::say);
         }
         DrainWait.Outcome outcome = wait
                 ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.usualLimit(drain)))
                 : new DrainWait.Outcome(drain, true);
-        return tell(outcome.drain(), outcome.done(), said -> {});
+        return tell(outcome.drain(), outcome.done(), unused -> {});
     }
 
     private ObjectNode request() {

@@ -87,7 +87,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
 
     private void progress(String left, Duration waited, boolean changed) {
         if (!quiet && terminal.colours()) {
-            terminal.out().print(terminal.anew() + left + terminal.faint("  " + waited.toSeconds() + " s"));
+            terminal.out().print(terminal.clearLine() + left + terminal.faint("  " + waited.toSeconds() + " s"));
             terminal.out().flush();
         } else if (!quiet && changed) {
             terminal.say(left);
@@ -96,7 +96,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
 
     private void printResult(String line) {
         if (!quiet) {
-            terminal.say((terminal.colours() ? terminal.anew() : "") + line);
+            terminal.say((terminal.colours() ? terminal.clearLine() : "") + line);
         }
     }
 }

@@ -80,12 +80,12 @@ final class EventFeed {
         }
     }
 
-    private synchronized void pass(JsonNode event, boolean desired) {
+    private synchronized void pass(JsonNode event, boolean deliver) {
         if (seen.add(event.toString())) {
             if (seen.size() > REMEMBERED) {
                 seen.remove(seen.iterator().next());
             }
-            if (desired) {
+            if (deliver) {
                 listener.accept(event);
             }
         }

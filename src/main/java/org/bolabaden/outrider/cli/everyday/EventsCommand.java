@@ -57,7 +57,7 @@ public final class EventsCommand extends JsonOutputBaseCommand {
                 sidecar(),
                 event -> {
                     if (filter.shows(event)) {
-                        boolean text = terminal.people() && !json();
+                        boolean text = terminal.interactive() && !json();
                         terminal.say(text ? line(terminal, event) : event);
                     }
                 },

@@ -75,17 +75,17 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
             response = ApiJsonMapper.tree(checkNow(configured, found, terminal().err()));
         }
         ServiceJson.Service service = ApiJsonMapper.read(response, ServiceJson.Service.class);
-        Optional<SuspectedPartition> cut = isolation;
-        Optional<NameJson> visit = steps;
+        Optional<SuspectedPartition> partition = isolation;
+        Optional<NameJson> trace = steps;
         boolean dryRun = observed;
-        if (visit.isPresent() && response instanceof ObjectNode fields) {
-            fields.set("steps", ApiJsonMapper.tree(visit.get().steps()));
-            visit.get().curl().ifPresent(command -> fields.put("curl", command));
+        if (trace.isPresent() && response instanceof ObjectNode fields) {
+            fields.set("steps", ApiJsonMapper.tree(trace.get().steps()));
+            trace.get().curl().ifPresent(command -> fields.put("curl", command));
         }
         return tell(response, !service.serving().isEmpty(), terminal -> {
-            StatusTable.printIsolation(terminal, cut);
+            StatusTable.printIsolation(terminal, partition);
             print(terminal, service, dryRun);
-            visit.ifPresent(name -> RequestTraceText.print(terminal, name));
+            trace.ifPresent(name -> RequestTraceText.print(terminal, name));
         });
     }
 
@@ -107,9 +107,9 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         Map<BackendId, BackendHealth> health = new HashMap<>();
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
         OneShotHealthCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
-            BackendHealth judged = BackendHealth.unverified(now).after(result, now, new RiseFallThresholds(1, 1));
-            health.put(backend.id(), judged);
-            verdicts.put(backend.id(), judged.verdict());
+            BackendHealth checked = BackendHealth.unverified(now).after(result, now, new RiseFallThresholds(1, 1));
+            health.put(backend.id(), checked);
+            verdicts.put(backend.id(), checked.verdict());
         });
         Registry all = configured.registry();
         Registry alone = new Registry(all.version(), all.nodes(), Map.of(service.name(), service), false);

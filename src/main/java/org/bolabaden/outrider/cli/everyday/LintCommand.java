@@ -173,7 +173,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(settings);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings);
         Function<Template, TemplateModel> models =
                 TemplateModelBuilder.of(settings, registry.version(), plan, routerPlanner);
         warn(routerPlanner.notes());
@@ -181,7 +181,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .filter(template -> template.kind().equals("builtin:traefik-http"))
                 .findFirst()
                 .ifPresent(template -> warn(RateLimitWarnings.of(models.apply(template))));
-        warn(discoveryRemedy(settings));
+        warn(discoveryWarnings(settings));
         warn(releaseWarnings(haproxy, routerPlanner));
         List<RenderPreview> previews =
                 OutputUpdaterFactory.forLint(settings, routerPlanner).preview(templates, models);
@@ -199,15 +199,15 @@ public final class LintCommand extends JsonOutputBaseCommand {
         previews.forEach(preview ->
                 warn(preview.exposure(models.apply(preview.template())).stream().toList()));
         return previews.stream()
-                .flatMap(preview -> preview.problems().stream()
-                        .map(problem -> located(preview.template().output(), problem)))
+                .flatMap(preview -> preview.errors().stream()
+                        .map(error -> located(preview.template().output(), error)))
                 .toList();
     }
 
     /**
      * Asks the sidecar for discovery's warnings, because only it has the key to Traefik's API and the peers' routes.
      */
-    private static List<String> discoveryRemedy(NodeSettings settings) {
+    private static List<String> discoveryWarnings(NodeSettings settings) {
         if (settings.discovery().isEmpty()) {
             return List.of();
         }
@@ -259,9 +259,9 @@ public final class LintCommand extends JsonOutputBaseCommand {
     private static List<String> releaseWarnings(Optional<ActualState> haproxy, LiveRouterPlanner routerPlanner) {
         VulnerableProxyVersions known = VulnerableProxyVersions.read();
         return Stream.of(
-                        haproxy.flatMap(
-                                actual -> known.doubt("HAProxy", actual.worker().version())),
-                        routerPlanner.version().flatMap(version -> known.doubt("Traefik", version.toString())))
+                        haproxy.flatMap(actual ->
+                                known.warning("HAProxy", actual.worker().version())),
+                        routerPlanner.version().flatMap(version -> known.warning("Traefik", version.toString())))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -298,14 +298,14 @@ public final class LintCommand extends JsonOutputBaseCommand {
         return here;
     }
 
-    private static ConfigurationError located(Path output, String problem) {
-        Matcher place = PLACE.matcher(problem);
+    private static ConfigurationError located(Path output, String error) {
+        Matcher place = PLACE.matcher(error);
         return place.matches()
                 ? new ConfigurationError(
                         Path.of(place.group(1)),
                         Integer.parseInt(place.group(2)),
                         place.group(3) == null ? 1 : Integer.parseInt(place.group(3)),
                         place.group(4))
-                : new ConfigurationError(output, 1, 1, problem);
+                : new ConfigurationError(output, 1, 1, error);
     }
 }

@@ -138,14 +138,14 @@ public final class RunCommand extends BaseCommand {
             if (!ended.await(MAX_STOP.toSeconds(), TimeUnit.SECONDS)) {
                 errors.println("outrider: did not end within " + MAX_STOP.toSeconds() + " s, forcing exit");
             }
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     private Function<RecordedEvent, String> logLine(NodeSettings settings) {
         Terminal terminal = terminal().withPlainCodes();
-        return !json && TerminalEventLogFormatter.isWanted(terminal)
+        return !json && TerminalEventLogFormatter.shouldUse(terminal)
                 ? new TerminalEventLogFormatter(terminal, settings.api())::line
                 : new EventJson(settings.node().value())::line;
     }

@@ -25,19 +25,19 @@ final class SecretFileLintCheck {
         List<String> lines = new ArrayList<>();
         SecretFilePaths.of(settings, registry)
                 .forEach((setting, file) ->
-                        doubts(setting, file, asSidecar).forEach(doubt -> lines.add(setting + ": " + doubt)));
+                        warnings(setting, file, asSidecar).forEach(warning -> lines.add(setting + ": " + warning)));
         return lines;
     }
 
-    private static List<String> doubts(String setting, Path file, boolean asSidecar) {
+    private static List<String> warnings(String setting, Path file, boolean asSidecar) {
         try {
             SecretFile.requireKept(file);
             file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
-            List<String> doubts = new ArrayList<>(SecretWarnings.of(setting, file));
+            List<String> warnings = new ArrayList<>(SecretWarnings.of(setting, file));
             if (SecretFile.isExposed(file)) {
-                doubts.addFirst(file + " can be read by everybody on this machine; expected chmod o-r");
+                warnings.addFirst(file + " can be read by everybody on this machine; expected chmod o-r");
             }
-            return doubts;
+            return warnings;
         } catch (NoSuchFileException elsewhere) {
             // A missing file gets no warning, because lint also runs on machines that do not have the secrets.
             return List.of();

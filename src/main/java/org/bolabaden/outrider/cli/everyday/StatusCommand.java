@@ -61,7 +61,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
         if (live) {
             return live(terminal, client);
         }
-        if (watch && terminal.people() && !json()) {
+        if (watch && terminal.interactive() && !json()) {
             new StatusWatch(terminal, client, shown(client)).run();
         }
         int exit = show(client);
@@ -92,7 +92,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
 
     private Predicate<ServiceJson.Service> shown(SidecarClient client) throws IOException {
         if (service == null) {
-            return one -> !failed || StatusTable.hasTrouble(one);
+            return one -> !failed || StatusTable.hasFault(one);
         }
         String name = named(client, service).name();
         return one -> one.name().equals(name);
@@ -146,7 +146,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
     /** Wraps long lines between words if the output is a terminal. */
     private static Consumer<Terminal> wrapping(Consumer<Terminal> printing) {
         return terminal -> {
-            if (terminal.people()) {
+            if (terminal.interactive()) {
                 terminal.wrapped(printing, AlternateScreen.size().columns()).forEach(terminal::say);
             } else {
                 printing.accept(terminal);
@@ -156,7 +156,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
 
     private static Consumer<Terminal> fitting(StatusSummaryPrinter status) {
         return terminal -> {
-            if (terminal.people()) {
+            if (terminal.interactive()) {
                 status.lines(terminal, AlternateScreen.size()).forEach(terminal::say);
             } else {
                 status.print(terminal);

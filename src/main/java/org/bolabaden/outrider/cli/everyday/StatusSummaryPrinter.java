@@ -18,8 +18,8 @@ import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /**
- * The output of {@code outrider status} without options: the overview, what is wrong, and one line for all services that
- * are healthy.
+ * The output of {@code outrider status} without options: the overview, what is wrong, and one line for all services
+ * that are healthy.
  */
 record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
     private static final int MAX_ACTIONS = 50;
@@ -29,7 +29,7 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
     void print(Terminal terminal) {
         StatusTable table = new StatusTable(status, services);
         table.printHead(terminal, StatusTable.MAX_CAUSES);
-        printWell(terminal);
+        printHealthy(terminal);
         table.printActions(terminal, MAX_ACTIONS);
         table.printNotes(terminal);
     }
@@ -40,8 +40,8 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
      */
     List<String> lines(Terminal terminal, AlternateScreen.Size size) {
         StatusTable table = new StatusTable(status, services);
-        List<String> well = terminal.wrapped(this::printWell, size.columns());
-        int room = size.lines() - 1 - well.size();
+        List<String> healthy = terminal.wrapped(this::printHealthy, size.columns());
+        int room = size.lines() - 1 - healthy.size();
         List<String> head = List.of();
         for (int causes = StatusTable.MAX_CAUSES; causes > 0 && (head.isEmpty() || head.size() > room); causes--) {
             head = terminal.wrapped(head(table, causes), size.columns());
@@ -52,7 +52,7 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
             // The cut may fall inside coloured text. The colour reset at the end of this line ends that colour too.
             lines.add(terminal.faint("…"));
         }
-        lines.addAll(well);
+        lines.addAll(healthy);
         List<String> notes = terminal.wrapped(table::printNotes, size.columns());
         if (lines.size() + notes.size() >= size.lines()) {
             return lines;
@@ -74,20 +74,20 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
         return into -> table.printHead(into, causes);
     }
 
-    private void printWell(Terminal terminal) {
+    private void printHealthy(Terminal terminal) {
         Set<String> blamed = blamed();
         Set<String> unverified = new HashSet<>(status.unverified().orElse(List.of()));
         List<Service> healthy = services.stream()
-                .filter(service -> !StatusTable.hasTrouble(service) && !blamed.contains(service.name()))
+                .filter(service -> !StatusTable.hasFault(service) && !blamed.contains(service.name()))
                 .filter(service -> status.isolation().isEmpty()
                         || service.backends().stream().allMatch(Backend::local))
                 .toList();
         long unseen =
                 healthy.stream().map(Service::name).filter(unverified::contains).count();
-        long well = healthy.size() - unseen;
-        if (well > 0) {
-            terminal.say(terminal.good("✓ " + are(well) + " well") + (unseen > 0 ? ", " + unseen + " not verified" : "")
-                    + "; " + ALL + " lists every backend");
+        long verified = healthy.size() - unseen;
+        if (verified > 0) {
+            terminal.say(terminal.good("✓ " + are(verified) + " well")
+                    + (unseen > 0 ? ", " + unseen + " not verified" : "") + "; " + ALL + " lists every backend");
         } else if (unseen > 0) {
             terminal.say("? " + are(unseen) + " not verified; " + ALL + " lists every backend");
         } else if (!services.isEmpty()) {

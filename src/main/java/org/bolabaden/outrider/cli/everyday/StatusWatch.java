@@ -17,11 +17,11 @@ final class StatusWatch {
 
     private final Terminal terminal;
     private final SidecarClient client;
-    private final Predicate<ServiceJson.Service> desired;
+    private final Predicate<ServiceJson.Service> filter;
     private @Nullable StatusWatchFrame last;
 
-    StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> desired) {
-        this.desired = desired;
+    StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> filter) {
+        this.filter = filter;
         this.terminal = terminal;
         this.client = client;
     }
@@ -43,7 +43,7 @@ final class StatusWatch {
             last = new StatusWatchFrame(
                     client.get("/api/v1/status", StatusJson.Status.class),
                     client.list("/api/v1/services", ServiceJson.Service.class).stream()
-                            .filter(desired)
+                            .filter(filter)
                             .toList(),
                     Instant.now());
         } catch (IOException failed) {

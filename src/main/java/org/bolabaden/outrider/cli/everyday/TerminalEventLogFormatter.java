@@ -23,9 +23,9 @@ record TerminalEventLogFormatter(Terminal terminal, NodeSettings.Api api) {
      * Returns true if standard output is a terminal, and not the log of a container that was given one ({@code docker
      * run -t}).
      */
-    static boolean isWanted(Terminal terminal) {
+    static boolean shouldUse(Terminal terminal) {
         try {
-            return terminal.people() && !Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/1/fd/1"));
+            return terminal.interactive() && !Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/1/fd/1"));
         } catch (IOException anotherUsersProcess) {
             return true;
         }

@@ -36,7 +36,7 @@ public final class CertificatesCommand extends JsonOutputBaseCommand {
         }
         JsonNode response = sidecar().get(PATH);
         CertificatesJson.Listing all = ApiJsonMapper.read(response, CertificatesJson.Listing.class);
-        return tell(response, isWell(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
+        return tell(response, isHealthy(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
     }
 
     private int renew(SidecarClient sidecar, String name) throws IOException {
@@ -49,7 +49,7 @@ public final class CertificatesCommand extends JsonOutputBaseCommand {
         });
     }
 
-    private static boolean isWell(CertificatesJson.Listing all) {
+    private static boolean isHealthy(CertificatesJson.Listing all) {
         return all.problems().isEmpty()
                 && all.certificates().stream()
                         .filter(one -> !one.skipped())

@@ -26,10 +26,10 @@ record CertificatesText(Terminal terminal, Instant now) {
                     .forEach(one ->
                             terminal.say("  " + hosts(one.hosts()) + ": " + validity(one.valid(), one.notAfter())));
         }
-        for (CertificatesJson.Trouble problem : all.problems()) {
+        for (CertificatesJson.Trouble fault : all.problems()) {
             terminal.say("");
-            terminal.say(terminal.doubtful(problem.title()) + ": " + problem.why());
-            terminal.say("  " + problem.next());
+            terminal.say(terminal.doubtful(fault.title()) + ": " + fault.why());
+            terminal.say("  " + fault.next());
         }
     }
 

@@ -78,10 +78,9 @@ final class DnsChangePreviewCommand extends JsonOutputBaseCommand {
         status.edge().ifPresent(why -> out.println(terminal.bad("this node's own proxies do not answer: " + why)));
         for (DnsStatus.OfSet set : status.sets()) {
             RecordSetPlan plan = set.plan();
-            String symbol = plan.standing().isRight() ? terminal.good("✔") : terminal.bad("✘");
-            out.printf(
-                    "%s %-40s %-10s %s%n", symbol, plan.key(), plan.standing().word(), plan.reason());
-            plan.changes().forEach(change -> out.println("    would " + change.words()));
+            String symbol = plan.state().isRight() ? terminal.good("✔") : terminal.bad("✘");
+            out.printf("%s %-40s %-10s %s%n", symbol, plan.key(), plan.state().word(), plan.reason());
+            plan.changes().forEach(change -> out.println("    would " + change.text()));
             set.observed().forEach(record -> out.println(terminal.faint("    there: " + described(record))));
         }
     }

@@ -45,7 +45,7 @@ final class DnsWithdrawCommand extends BaseCommand {
 
     private void tell(ZoneChange change) {
         if (change instanceof ZoneChange.Delete) {
-            terminal().say(change.words());
+            terminal().say(change.text());
         }
     }
 }

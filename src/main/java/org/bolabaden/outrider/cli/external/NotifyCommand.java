@@ -90,7 +90,7 @@ public final class NotifyCommand extends JsonOutputBaseCommand {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         outcomes.forEach((receiver, outcome) -> row(rows, receiver)
                 .put("delivered", outcome instanceof DeliveryOutcome.Delivered)
-                .put("answer", outcome.words()));
+                .put("answer", outcome.text()));
         boolean all = outcomes.values().stream().allMatch(DeliveryOutcome.Delivered.class::isInstance);
         return tell(
                 rows,
@@ -101,6 +101,6 @@ public final class NotifyCommand extends JsonOutputBaseCommand {
                                 outcome instanceof DeliveryOutcome.Delivered ? terminal.good("✔") : terminal.bad("✘"),
                                 receiver.name(),
                                 receiver.target().kind(),
-                                outcome.words())));
+                                outcome.text())));
     }
 }

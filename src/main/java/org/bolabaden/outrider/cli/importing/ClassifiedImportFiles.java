@@ -24,13 +24,13 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 /**
  * Tells the proxies' files from others by their content, and reads them.
  *
- * @param found the results from HAProxy's files
+ * @param results the results from HAProxy's files
  * @param statics Traefik's static files
  * @param dynamics Traefik's dynamic files
  * @param others files of neither proxy
  */
 public record ClassifiedImportFiles(
-        List<ImportResult> found,
+        List<ImportResult> results,
         List<TraefikConfigTree> statics,
         List<TraefikConfigSource> dynamics,
         List<SourceFile> others) {
@@ -58,7 +58,8 @@ public record ClassifiedImportFiles(
             } else if (isTraefik(text, flush)) {
                 tree(file, text, errors).ifPresent(tree -> read.add(name, tree));
             } else if (isHaproxy(file)) {
-                read.found.addAll(new HaproxyConfigImporter(name, ProxySection.of(text, read.found.isEmpty())).read());
+                read.results.addAll(
+                        new HaproxyConfigImporter(name, ProxySection.of(text, read.results.isEmpty())).read());
             } else {
                 read.others.add(file);
             }

@@ -39,7 +39,7 @@ public record ServiceImporter(String node, RunningTraefikConfig traefik) {
                 projects.stream().flatMap(project -> project.unread().stream()).toList(),
                 traefik,
                 node);
-        return Stream.concat(found.stream(), files.found().stream()).toList();
+        return Stream.concat(found.stream(), files.results().stream()).toList();
     }
 
     /** Returns the comment that stands above the import of these files; empty if they need none. */

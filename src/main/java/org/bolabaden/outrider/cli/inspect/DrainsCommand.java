@@ -19,7 +19,7 @@ public final class DrainsCommand extends JsonOutputBaseCommand {
             drains.forEach(drain -> {
                 terminal.say(DrainText.sentence(drain));
                 terminal.say(terminal.faint("  " + DrainText.left(drain)));
-                DrainText.look(drain).ifPresent(line -> terminal.say("  " + line));
+                DrainText.preview(drain).ifPresent(line -> terminal.say("  " + line));
             });
             if (drains.isEmpty()) {
                 terminal.say("nothing is drained");

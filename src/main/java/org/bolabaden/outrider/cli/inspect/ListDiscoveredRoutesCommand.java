@@ -32,8 +32,8 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
         JsonNode response = sidecar().get("/api/v1/discovered");
         DiscoveredRoutesJson.Discovered all = ApiJsonMapper.read(response, DiscoveredRoutesJson.Discovered.class);
         LabelsVersusYamlDiff differences = new LabelsVersusYamlDiff(all);
-        boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
-        return tell(response, well, terminal -> {
+        boolean healthy = all.fault().isEmpty() && !(diff && !differences.isNone());
+        return tell(response, healthy, terminal -> {
             if (!all.on()) {
                 terminal.say(
                         "discovery is off: write discovery: {} into watcher.yaml to serve the routes in container labels");
@@ -56,14 +56,14 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
                         "%s  %s%n",
                         terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
         // A sidecar of an earlier release reports neither passthrough routes nor ports.
-        List<DiscoveredRoutesJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
+        List<DiscoveredRoutesJson.Passed> passthrough = Objects.requireNonNullElse(all.passed(), List.of());
         List<DiscoveredRoutesJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
         if (all.routes().isEmpty()
-                && passed.isEmpty()
+                && passthrough.isEmpty()
                 && ports.stream().noneMatch(DiscoveredRoutesJson.Port::labelled)) {
             terminal.say("no node has a route from container labels");
         }
-        printPassed(terminal, passed);
+        printPassthrough(terminal, passthrough);
         printPorts(terminal, ports);
         if (!all.atHome().isEmpty()) {
             out.printf("%nLocal routes that the other nodes do not serve:%n");
@@ -77,11 +77,11 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
         printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
     }
 
-    private static void printPassed(Terminal terminal, List<DiscoveredRoutesJson.Passed> passed) {
-        if (!passed.isEmpty()) {
+    private static void printPassthrough(Terminal terminal, List<DiscoveredRoutesJson.Passed> passthrough) {
+        if (!passthrough.isEmpty()) {
             terminal.out().printf("%nTLS passthrough:%n");
         }
-        passed.forEach(one -> {
+        passthrough.forEach(one -> {
             terminal.out()
                     .printf(
                             "%s  %s, for %s%s%n",

@@ -88,7 +88,7 @@ public final class ProbeCommand extends JsonOutputBaseCommand {
                         timings.firstByte() / 1e6,
                         timings.total() / 1e6);
         result.details()
-                .said()
+                .output()
                 .filter(line -> !line.isEmpty())
                 .ifPresent(line -> terminal.say(terminal.faint("    it said: " + line)));
     }
@@ -103,7 +103,7 @@ public final class ProbeCommand extends JsonOutputBaseCommand {
                 .put("passed", result.passed())
                 .put("reason", result.failure().map(Object::toString).orElse(null))
                 .put("status", result.status())
-                .put("said", result.details().said().orElse(null))
+                .put("said", result.details().output().orElse(null))
                 .put("dns_ms", result.timings().dns() / 1e6)
                 .put("connect_ms", result.timings().connect() / 1e6)
                 .put("tls_ms", result.timings().tls() / 1e6)

@@ -64,14 +64,14 @@ public final class SimulateOutageCommand extends JsonOutputBaseCommand {
             dead.addAll(find(registry, target.strip()));
         }
         SidecarClient sidecar = new SidecarClient(configured.settings());
-        BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, registry);
+        BackendHealthSnapshot snapshot = BackendHealthSnapshot.ask(sidecar, registry);
         Drains drains = CurrentDrainsLoader.ask(sidecar, configured.settings());
-        Map<BackendId, BackendVerdict> verdicts = new HashMap<>(known.verdicts());
+        Map<BackendId, BackendVerdict> verdicts = new HashMap<>(snapshot.verdicts());
         dead.forEach(
                 id -> verdicts.put(id, BackendHealthSnapshot.verdict(BackendVerdict.Status.DOWN, "simulated as down")));
-        Plan now = known.plan(configured.settings(), registry, drains);
+        Plan now = snapshot.plan(configured.settings(), registry, drains);
         Plan then = BackendHealthSnapshot.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
-        if (!json() && !known.fromSidecar()) {
+        if (!json() && !snapshot.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
         Set<ServiceName> readOnly = RedisMinReplicasCheck.unmet(sidecar, registry, verdicts);

@@ -47,34 +47,34 @@ abstract class SettingsRolloutHelperCommand extends BaseCommand {
 
         @Override
         public Integer call() throws IOException {
-            NodeSpecificSettingsRewriter translation = new NodeSpecificSettingsRewriter(host(source), host(directory));
+            NodeSpecificSettingsRewriter rewriter = new NodeSpecificSettingsRewriter(host(source), host(directory));
             try {
-                rewrite(directory.resolve("base"), translation);
-                rewrite(directory.resolve("next"), translation);
+                rewrite(directory.resolve("base"), rewriter);
+                rewrite(directory.resolve("next"), rewriter);
             } catch (YamlEngineException unreadable) {
                 // The parser's message quotes the file, which may hold a secret.
                 throw new IOException("a settings file is not valid YAML: run 'outrider lint' on "
-                        + translation.to().name() + ", and check this node's lines that are marked '# this node only'");
+                        + rewriter.to().name() + ", and check this node's lines that are marked '# this node only'");
             }
-            rewriteHistory(translation);
+            rewriteHistory(rewriter);
             return FINE;
         }
 
-        private void rewriteHistory(NodeSpecificSettingsRewriter translation) throws IOException {
+        private void rewriteHistory(NodeSpecificSettingsRewriter rewriter) throws IOException {
             Path history = directory.resolve("history");
             for (String edition : Objects.requireNonNullElse(history.toFile().list(), new String[0])) {
                 try {
-                    rewrite(history.resolve(edition), translation);
+                    rewrite(history.resolve(edition), rewriter);
                 } catch (YamlEngineException | IllegalArgumentException outdated) {
                     // The owner cannot correct an old edition. As it is, it can only add a conflict.
                 }
             }
         }
 
-        private static void rewrite(Path copy, NodeSpecificSettingsRewriter translation) throws IOException {
+        private static void rewrite(Path copy, NodeSpecificSettingsRewriter rewriter) throws IOException {
             for (Map.Entry<String, String> file :
                     NodeConfigFilesSnapshot.read(copy).texts().entrySet()) {
-                String text = translation.of(file.getKey(), file.getValue());
+                String text = rewriter.of(file.getKey(), file.getValue());
                 if (!text.equals(file.getValue())) {
                     Files.writeString(copy.resolve(file.getKey()), text);
                 }

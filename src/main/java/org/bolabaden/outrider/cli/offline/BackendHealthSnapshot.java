@@ -73,14 +73,14 @@ public record BackendHealthSnapshot(Map<BackendId, BackendVerdict> verdicts, boo
         return new BackendVerdict(status, Instant.now(), reason, Optional.empty());
     }
 
-    private static BackendVerdict verdict(ServiceJson.Backend response) {
+    private static BackendVerdict verdict(ServiceJson.Backend backend) {
         return new BackendVerdict(
                 Stream.of(BackendVerdict.Status.values())
-                        .filter(status -> status.word().equals(response.status()))
+                        .filter(status -> status.word().equals(backend.status()))
                         .findFirst()
                         .orElse(BackendVerdict.Status.UNVERIFIED),
                 Instant.now(),
-                response.reason(),
-                response.address().map(InetAddress::ofLiteral));
+                backend.reason(),
+                backend.address().map(InetAddress::ofLiteral));
     }
 }

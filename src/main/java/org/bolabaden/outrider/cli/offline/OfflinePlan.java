@@ -72,7 +72,7 @@ public record OfflinePlan(
      *
      * @throws IOException when the registry would be refused as a mass removal
      */
-    public OfflinePlan believable() throws IOException {
+    public OfflinePlan requireAccepted() throws IOException {
         if (shrunk.isPresent()) {
             throw new IOException(shrunk.get());
         }
@@ -85,10 +85,10 @@ public record OfflinePlan(
 
     private static OfflinePlan of(LoadedConfiguration configured, Optional<String> shrunk) throws IOException {
         SidecarClient sidecar = new SidecarClient(configured.settings());
-        BackendHealthSnapshot known = BackendHealthSnapshot.ask(sidecar, configured.registry());
-        Plan plan = known.plan(
+        BackendHealthSnapshot snapshot = BackendHealthSnapshot.ask(sidecar, configured.registry());
+        Plan plan = snapshot.plan(
                 configured.settings(), configured.registry(), CurrentDrainsLoader.ask(sidecar, configured.settings()));
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(configured.settings());
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(configured.settings());
         return new OfflinePlan(
                 configured,
                 shrunk,

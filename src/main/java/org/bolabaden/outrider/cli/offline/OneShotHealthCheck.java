@@ -19,7 +19,7 @@ import org.bolabaden.outrider.sidecar.ProbeDefaults;
 /** Checks backends once, all at the same time, without a sidecar. */
 public final class OneShotHealthCheck {
     // The wait covers the longest timeout that a check may have, and some time to report the result.
-    private static final Duration MAX = Duration.ofSeconds(65);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(65);
 
     private OneShotHealthCheck() {}
 
@@ -46,7 +46,8 @@ public final class OneShotHealthCheck {
             Map<Backend, ProbeResult> results = new LinkedHashMap<>();
             for (Map.Entry<Backend, CompletionStage<ProbeResult>> entry : running.entrySet()) {
                 results.put(
-                        entry.getKey(), entry.getValue().toCompletableFuture().get(MAX.toSeconds(), TimeUnit.SECONDS));
+                        entry.getKey(),
+                        entry.getValue().toCompletableFuture().get(MAX_WAIT.toSeconds(), TimeUnit.SECONDS));
             }
             return results;
         }

@@ -71,30 +71,31 @@ public final class CheckTraefikCommand extends BaseCommand {
     public Integer call() throws Exception {
         // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
-        TraefikRequirements needs = new TraefikInspector(new DockerInspection(new DockerApi(docker)))
-                .needs(Optional.ofNullable(container), fleet(), spare);
-        List<String> warnings = new ArrayList<>(needs.warnings());
-        needs.version()
-                .flatMap(version -> VulnerableProxyVersions.read().doubt("Traefik", version.toString()))
+        TraefikRequirements requirements = new TraefikInspector(new DockerInspection(new DockerApi(docker)))
+                .requirements(Optional.ofNullable(container), trustedAddresses(), spare);
+        List<String> warnings = new ArrayList<>(requirements.warnings());
+        requirements
+                .version()
+                .flatMap(version -> VulnerableProxyVersions.read().warning("Traefik", version.toString()))
                 .ifPresent(warnings::add);
         Terminal terminal = terminal();
         if (facts) {
-            needs.facts().forEach(terminal::say);
-            needs.text().forEach(line -> terminal.say("SAY=" + line));
+            requirements.variables().forEach(terminal::say);
+            requirements.text().forEach(line -> terminal.say("SAY=" + line));
             warnings.forEach(line -> terminal.say("WARN=" + line));
         } else {
-            needs.text().forEach(terminal::say);
+            requirements.text().forEach(terminal::say);
             warnings.forEach(line -> terminal.remark("warning: " + line));
         }
         terminal.out().flush();
-        return needs.areMet() ? FINE : UNHEALTHY;
+        return requirements.areMet() ? FINE : UNHEALTHY;
     }
 
     /**
      * Returns the nodes' addresses that Traefik must trust. They are sorted, so that every node prints the same
      * setting.
      */
-    private TrustedProxyAddresses fleet() throws ConfigurationException, IOException {
+    private TrustedProxyAddresses trustedAddresses() throws ConfigurationException, IOException {
         List<String> all = nodes.isEmpty() ? registered() : nodes;
         for (String address : all) {
             if (!HostName.isAddress(address)) {

@@ -62,15 +62,15 @@ public final class ImportCommand extends BaseCommand {
         // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
         NodeSettings settings = files().settings();
-        RunningTraefikConfig routers =
+        RunningTraefikConfig running =
                 traefik == null ? RunningTraefikConfig.NONE : RunningTraefikConfig.read(TraefikApi.at(traefik)::list);
-        ServiceImporter reader =
-                new ServiceImporter(node == null ? settings.node().value() : node, routers);
+        ServiceImporter importer =
+                new ServiceImporter(node == null ? settings.node().value() : node, running);
         List<SourceFile> sources = sources();
-        List<ImportResult> findings = files.isEmpty()
-                ? reader.ofContainers(new DockerApi(docker).containers())
-                : reader.ofFiles(sources, System.getenv(), ComposeConfigRunner.INSTALLED);
-        terminal().print(ServiceImporter.heading(sources) + ImportedRegistryWriter.of(findings, existing(settings)));
+        List<ImportResult> results = files.isEmpty()
+                ? importer.ofContainers(new DockerApi(docker).containers())
+                : importer.ofFiles(sources, System.getenv(), ComposeConfigRunner.INSTALLED);
+        terminal().print(ServiceImporter.heading(sources) + ImportedRegistryWriter.of(results, existing(settings)));
         terminal().out().flush();
         return FINE;
     }
@@ -89,7 +89,7 @@ public final class ImportCommand extends BaseCommand {
         List<SourceFile> sources = new ArrayList<>();
         for (Path file : files) {
             if (file.equals(INPUT)) {
-                sources.add(SourceFile.of(Path.of("standard input"), System.in.readNBytes(SourceFile.MAX)));
+                sources.add(SourceFile.of(Path.of("standard input"), System.in.readNBytes(SourceFile.MAX_BYTES)));
             } else {
                 SourceFile.read(file, errors).ifPresent(sources::add);
             }

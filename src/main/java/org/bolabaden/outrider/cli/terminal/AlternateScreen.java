@@ -40,7 +40,7 @@ public final class AlternateScreen implements AutoCloseable {
         this.terminal = terminal;
         atExit = Thread.ofPlatform().name("screen").unstarted(this::restore);
         Runtime.getRuntime().addShutdownHook(atExit);
-        steer(BEGIN);
+        writeCodes(BEGIN);
     }
 
     /** Returns the current size of the terminal window, or 24 by 80 if it is unknown. */
@@ -58,8 +58,8 @@ public final class AlternateScreen implements AutoCloseable {
         }
     }
 
-    public static Size parse(String response) {
-        Matcher size = STTY.matcher(response);
+    public static Size parse(String output) {
+        Matcher size = STTY.matcher(output);
         if (!size.matches()) {
             return USUAL;
         }
@@ -115,7 +115,7 @@ public final class AlternateScreen implements AutoCloseable {
         return (int) COLOUR.matcher(text).replaceAll("").codePoints().count();
     }
 
-    private void steer(List<String> codes) {
+    private void writeCodes(List<String> codes) {
         write(codes.stream().map(terminal.ansi()::of).collect(Collectors.joining()));
     }
 
@@ -127,7 +127,7 @@ public final class AlternateScreen implements AutoCloseable {
     private synchronized void restore() {
         if (!closed) {
             closed = true;
-            steer(END);
+            writeCodes(END);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * erased when the work ends.
  */
 public final class ProgressSpinner {
-    private static final long TIMEOUT_MS = 1_000;
+    private static final long DELAY_MS = 1_000;
     private static final long STEP_MS = 200;
     private static final String SYMBOLS = "|/-\\";
 
@@ -21,7 +21,7 @@ public final class ProgressSpinner {
      * @param what the text beside the spinner, such as "the sidecar reloads"
      */
     public static <T> T during(Terminal terminal, String what, Callable<T> work) throws Exception {
-        if (!terminal.errPeople()) {
+        if (!terminal.errInteractive()) {
             return work.call();
         }
         CountDownLatch ended = new CountDownLatch(1);
@@ -38,14 +38,14 @@ public final class ProgressSpinner {
     private static void show(Terminal terminal, String what, CountDownLatch ended) {
         long begin = System.nanoTime();
         try {
-            if (ended.await(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+            if (ended.await(DELAY_MS, TimeUnit.MILLISECONDS)) {
                 return;
             }
             for (int step = 0; !ended.await(STEP_MS, TimeUnit.MILLISECONDS); step++) {
                 terminal.err()
                         .printf(
                                 "%s%c %s … %.0f s",
-                                terminal.anew(),
+                                terminal.clearLine(),
                                 SYMBOLS.charAt(step % SYMBOLS.length()),
                                 what,
                                 (System.nanoTime() - begin) / 1e9);
@@ -54,7 +54,7 @@ public final class ProgressSpinner {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        terminal.err().print(terminal.anew());
+        terminal.err().print(terminal.clearLine());
         terminal.err().flush();
     }
 }

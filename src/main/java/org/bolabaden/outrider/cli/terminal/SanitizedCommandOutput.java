@@ -27,7 +27,7 @@ public final class SanitizedCommandOutput extends PrintWriter {
         this.ansi = ansi;
     }
 
-    AnsiInjectionGuard codes() {
+    AnsiInjectionGuard ansi() {
         return ansi;
     }
 

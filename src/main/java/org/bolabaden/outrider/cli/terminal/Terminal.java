@@ -15,34 +15,39 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * @param out standard output
  * @param err standard error
- * @param people whether standard output is a terminal
- * @param errPeople whether standard error is a terminal
+ * @param interactive whether standard output is a terminal
+ * @param errInteractive whether standard error is a terminal
  * @param colours whether to colour: on a terminal, unless NO_COLOR is set
  * @param ansi the control sequences for the terminal
  */
 public record Terminal(
-        PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, AnsiInjectionGuard ansi) {
-    public Terminal(PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours) {
-        this(out, err, people, errPeople, colours, AnsiInjectionGuard.PLAIN);
+        PrintWriter out,
+        PrintWriter err,
+        boolean interactive,
+        boolean errInteractive,
+        boolean colours,
+        AnsiInjectionGuard ansi) {
+    public Terminal(PrintWriter out, PrintWriter err, boolean interactive, boolean errInteractive, boolean colours) {
+        this(out, err, interactive, errInteractive, colours, AnsiInjectionGuard.PLAIN);
     }
 
     public static Terminal of(CommandSpec spec) {
-        boolean people = isTerminal(1);
+        boolean interactive = isTerminal(1);
         PrintWriter out = spec.commandLine().getOut();
         return new Terminal(
                 out,
                 spec.commandLine().getErr(),
-                people,
+                interactive,
                 isTerminal(2),
-                people && !noColour(),
-                out instanceof SanitizedCommandOutput ours ? ours.codes() : AnsiInjectionGuard.PLAIN);
+                interactive && !noColour(),
+                out instanceof SanitizedCommandOutput ours ? ours.ansi() : AnsiInjectionGuard.PLAIN);
     }
 
     /**
      * Returns a terminal that writes to standard error, for a command that leaves standard output to another program.
      */
-    public Terminal aside() {
-        return new Terminal(err, err, errPeople, errPeople, errPeople && !noColour(), ansi);
+    public Terminal toStderr() {
+        return new Terminal(err, err, errInteractive, errInteractive, errInteractive && !noColour(), ansi);
     }
 
     /**
@@ -50,7 +55,7 @@ public record Terminal(
      * hidden characters.
      */
     public Terminal withPlainCodes() {
-        return new Terminal(out, err, people, errPeople, colours);
+        return new Terminal(out, err, interactive, errInteractive, colours);
     }
 
     // Asks Linux, because System.console() covers standard input and output together and differs between Java versions.
@@ -65,15 +70,15 @@ public record Terminal(
     }
 
     private static boolean noColour() {
-        String wish = System.getenv("NO_COLOR");
-        return wish != null && !wish.isEmpty();
+        String value = System.getenv("NO_COLOR");
+        return value != null && !value.isEmpty();
     }
 
     /** Captures the output of {@code printing}, and returns it wrapped to the given number of columns. */
     public List<String> wrapped(Consumer<Terminal> printing, int columns) {
         StringWriter text = new StringWriter();
         try (PrintWriter into = new PrintWriter(text)) {
-            printing.accept(new Terminal(into, into, people, errPeople, colours, ansi));
+            printing.accept(new Terminal(into, into, interactive, errInteractive, colours, ansi));
         }
         return text.toString()
                 .lines()
@@ -93,7 +98,7 @@ public record Terminal(
 
     /** Prints the content of a file. Hidden characters are escaped only if the output is a terminal. */
     public void print(String content) {
-        if (!people && out instanceof SanitizedCommandOutput ours) {
+        if (!interactive && out instanceof SanitizedCommandOutput ours) {
             ours.exactly(content);
         } else {
             out.print(content);
@@ -101,7 +106,7 @@ public record Terminal(
     }
 
     /** Returns the control sequence that erases the current line and moves to its start. */
-    public String anew() {
+    public String clearLine() {
         return "\r" + ansi.of(AnsiInjectionGuard.REST_OF_LINE);
     }
 

@@ -18,7 +18,7 @@ public final class DiscoveredRouteText {
                 + route.since().truncatedTo(ChronoUnit.SECONDS)
                 + " by " + route.rule()
                 + route.copies().map(word -> ", " + word).orElse("")
-                + guard(route)
+                + accessControl(route)
                 + (route.apart().isEmpty()
                         ? ""
                         : "; " + String.join(", ", route.apart())
@@ -26,7 +26,7 @@ public final class DiscoveredRouteText {
                                 + " so it gets none of this route's requests");
     }
 
-    private static String guard(DiscoveredRoutesJson.Route route) {
+    private static String accessControl(DiscoveredRoutesJson.Route route) {
         if (route.guard().equals(Optional.of(AuthMiddlewarePresence.LOGIN.word()))) {
             return ", behind authentication";
         }

@@ -70,7 +70,7 @@ public final class DrainText {
     }
 
     /** Returns the line that says how to look at a closed site. */
-    public static Optional<String> look(Drain drain) {
+    public static Optional<String> preview(Drain drain) {
         return drain.closes().flatMap(DrainsJson.ClosedSite::look).map(how -> "to preview the site: " + how);
     }
 

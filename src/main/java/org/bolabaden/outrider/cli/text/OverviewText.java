@@ -17,29 +17,29 @@ import org.bolabaden.outrider.support.cause.Condition;
 public final class OverviewText {
     private OverviewText() {}
 
-    static void printHeadline(Terminal terminal, OverviewJson verdict) {
-        terminal.say(terminal.strong(marked(terminal, verdict.condition(), verdict.headline())));
+    static void printHeadline(Terminal terminal, OverviewJson overview) {
+        terminal.say(terminal.strong(marked(terminal, overview.condition(), overview.headline())));
     }
 
     /** Prints at most {@code max} causes. Drains and notes are printed separately. */
-    public static void printCauses(Terminal terminal, OverviewJson verdict, int max) {
-        List<Cause> causes = verdict.causes().stream()
+    public static void printCauses(Terminal terminal, OverviewJson overview, int max) {
+        List<Cause> causes = overview.causes().stream()
                 .filter(cause -> cause.condition().isBad() || cause.kind() == CauseKind.UPDATING)
                 .toList();
         causes.stream().limit(max).forEach(cause -> {
-            String age = lasting(Duration.between(cause.since(), Instant.now()));
+            String age = duration(Duration.between(cause.since(), Instant.now()));
             print(terminal, marked(terminal, cause.condition(), cause.sentence()) + ", for " + age, cause);
         });
-        int rest = Math.max(0, causes.size() - max) + verdict.more();
+        int rest = Math.max(0, causes.size() - max) + overview.more();
         if (rest > 0) {
-            String command = causes.size() > max && verdict.more() == 0 ? "status --all" : "incidents";
+            String command = causes.size() > max && overview.more() == 0 ? "status --all" : "incidents";
             terminal.say(terminal.faint(rest + " more: 'outrider " + command + "' lists them"));
         }
     }
 
     /** Prints the notes, which are no faults, each after an empty line. */
-    static void printNotes(Terminal terminal, OverviewJson verdict, boolean ofUnverified) {
-        verdict.causes().stream()
+    static void printNotes(Terminal terminal, OverviewJson overview, boolean ofUnverified) {
+        overview.causes().stream()
                 .filter(cause -> ofUnverified || cause.kind() != CauseKind.UNVERIFIED)
                 .filter(cause -> cause.condition() == Condition.WELL)
                 .forEach(note -> {
@@ -74,7 +74,7 @@ public final class OverviewText {
     }
 
     /** Formats a duration in a single unit, such as {@code 90s} or {@code 3h}. */
-    static String lasting(Duration time) {
+    static String duration(Duration time) {
         long seconds = Math.max(0, time.toSeconds());
         if (seconds < 7_200) {
             return seconds < 120 ? seconds + "s" : time.toMinutes() + "m";
@@ -97,7 +97,7 @@ public final class OverviewText {
         incidents.forEach(one -> terminal.say("%-22s%-13s%s"
                 .formatted(
                         one.began().truncatedTo(ChronoUnit.SECONDS),
-                        lasting(one.lasted(Instant.now())) + (one.ended().isEmpty() ? " so far" : ""),
+                        duration(one.lasted(Instant.now())) + (one.ended().isEmpty() ? " so far" : ""),
                         one.ended().isEmpty()
                                 ? marked(terminal, one.condition(), one.text())
                                 : terminal.faint("ended: " + one.text()))));

@@ -48,7 +48,9 @@ public final class RedisPrimaryText {
         out.println("    " + primary.proof());
         primary.sentinels().forEach(sentinel -> out.println(sentinel(terminal, sentinel)));
         primary.servers().forEach(server -> out.println(server(terminal, server)));
-        if (primary.minReplicas().filter(desired -> desired.toWrite() == 0).isPresent()) {
+        if (primary.minReplicas()
+                .filter(minReplicas -> minReplicas.toWrite() == 0)
+                .isPresent()) {
             out.println("    min-replicas-to-write is 0: a partitioned primary accepts writes that will be lost");
         }
     }

@@ -27,7 +27,7 @@ public final class StatusTable {
     public StatusTable(StatusJson.Status status, List<Service> services) {
         this.status = status;
         this.services = services.stream()
-                .sorted(Comparator.comparingInt(one -> one.serving().isEmpty() ? 0 : hasTrouble(one) ? 1 : 2))
+                .sorted(Comparator.comparingInt(one -> one.serving().isEmpty() ? 0 : hasFault(one) ? 1 : 2))
                 .toList();
         int widest = services.stream()
                 .flatMap(one -> one.backends().stream().map(backend -> name(one, backend)))
@@ -43,13 +43,13 @@ public final class StatusTable {
         return services;
     }
 
-    public static boolean hasTrouble(Service service) {
+    public static boolean hasFault(Service service) {
         return service.serving().isEmpty()
                 || service.panic().isPresent()
-                || service.backends().stream().anyMatch(StatusTable::isTrouble);
+                || service.backends().stream().anyMatch(StatusTable::isFaulty);
     }
 
-    private static boolean isTrouble(Backend backend) {
+    private static boolean isFaulty(Backend backend) {
         return (!backend.up() || isFailing(backend))
                 && !StatusJson.isAbsent(backend)
                 && backend.muted().isEmpty();
@@ -154,8 +154,8 @@ public final class StatusTable {
 
     /** Prints a warning if the node seems to be cut off from the network. */
     public static void printIsolation(Terminal terminal, Optional<SuspectedPartition> isolation) {
-        isolation.ifPresent(cut ->
-                terminal.say(terminal.bad("this node seems isolated since " + cut.since() + ": " + cut.reason())));
+        isolation.ifPresent(partition -> terminal.say(
+                terminal.bad("this node seems isolated since " + partition.since() + ": " + partition.reason())));
     }
 
     private static String haproxy(Terminal terminal, StatusJson.HaproxyStatus haproxy) {
@@ -256,7 +256,7 @@ public final class StatusTable {
         if (StatusJson.isAbsent(backend)) {
             return terminal.faint(row);
         }
-        return isTrouble(backend) ? terminal.bad(row) : backend.serving() ? terminal.good(row) : row;
+        return isFaulty(backend) ? terminal.bad(row) : backend.serving() ? terminal.good(row) : row;
     }
 
     /** Returns the end of a sentence that says that the service is down, and why. */
@@ -308,7 +308,7 @@ public final class StatusTable {
     /** Returns how long the backend has had its current status. */
     public static String since(Backend backend) {
         return backend.since()
-                .map(since -> OverviewText.lasting(Duration.between(since, Instant.now())))
+                .map(since -> OverviewText.duration(Duration.between(since, Instant.now())))
                 .orElse("-");
     }
 }

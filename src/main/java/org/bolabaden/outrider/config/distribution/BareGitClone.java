@@ -52,7 +52,7 @@ final class BareGitClone {
     }
 
     /** Fetches the branch and returns its commit. A branch that was rewritten is fetched as any other. */
-    String fetch(DistributionSettings.Git wanted) throws FetchException {
+    String fetch(DistributionSettings.Git settings) throws FetchException {
         if (!exists()) {
             git.run(
                     "git init",
@@ -71,8 +71,8 @@ final class BareGitClone {
                 call,
                 "fetch --quiet --no-tags --no-recurse-submodules --no-write-fetch-head --force --depth=" + DEPTH
                         + " --",
-                wanted.repo(),
-                "+refs/heads/" + wanted.branch() + ":" + HEAD);
+                settings.repo(),
+                "+refs/heads/" + settings.branch() + ":" + HEAD);
         String output = runOnClone("git rev-parse", call, "rev-parse --verify", HEAD + "^{commit}");
         Matcher commit = COMMIT.matcher(output);
         if (!commit.find()) {
@@ -86,7 +86,7 @@ final class BareGitClone {
      * Returns whether the given commit is an ancestor of the branch. One that is beyond the fetched depth counts as
      * not.
      */
-    boolean wentOnFrom(String before) {
+    boolean descendsFrom(String before) {
         try {
             runOnClone("git merge-base", call, "merge-base --is-ancestor", before, HEAD);
             return true;
@@ -155,7 +155,7 @@ final class BareGitClone {
     }
 
     /** Runs git's garbage collection, if enough objects have accumulated. */
-    void tidy() {
+    void collectGarbage() {
         try {
             runOnClone("git gc", call, "-c gc.auto=500 -c gc.autoDetach=false -c gc.pruneExpire=now gc --auto --quiet");
         } catch (FetchException later) {

@@ -14,19 +14,19 @@ final class Git implements AutoCloseable {
     static final int MAX_OUTPUT = 4 << 20;
 
     private final ProcessRunner runner =
-            new ProcessRunner(new ProcessRunner.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
+            new ProcessRunner(new ProcessRunner.Options(false, Duration.ofMillis(500), MAX_OUTPUT));
 
     /** The environment and time limit with which git is called. */
-    record Call(GitEnvironment access, Duration limit, Map<String, String> besides) {
-        Call(GitEnvironment access, Duration limit) {
-            this(access, limit, Map.of());
+    record Call(GitEnvironment environment, Duration limit, Map<String, String> extraVariables) {
+        Call(GitEnvironment environment, Duration limit) {
+            this(environment, limit, Map.of());
         }
 
         /** Returns this call with one more environment variable. */
         Call with(String name, String value) {
-            Map<String, String> more = new HashMap<>(besides);
+            Map<String, String> more = new HashMap<>(extraVariables);
             more.put(name, value);
-            return new Call(access, limit, more);
+            return new Call(environment, limit, more);
         }
     }
 
@@ -39,11 +39,11 @@ final class Git implements AutoCloseable {
      */
     String run(String what, Call call, List<String> arguments) throws FetchException {
         List<String> all = new ArrayList<>(List.of("git"));
-        all.addAll(call.access().options());
+        all.addAll(call.environment().options());
         all.addAll(arguments);
-        Map<String, String> environment = new HashMap<>(call.access().environment());
-        environment.putAll(call.besides());
-        Result result = runner.run(all, environment, call.limit());
+        Map<String, String> variables = new HashMap<>(call.environment().environment());
+        variables.putAll(call.extraVariables());
+        Result result = runner.run(all, variables, call.limit());
         if (result instanceof Result.Ended ended && ended.exit() == 0) {
             return ended.output();
         }

@@ -24,7 +24,7 @@ public final class GitBranchPuller implements AutoCloseable {
     private static final Pattern LISTED = Pattern.compile("(?m)^([0-9a-f]{40,64})\\s+(\\S+)$");
 
     private final Path home;
-    private final GitCheckoutDirectories exports;
+    private final GitCheckoutDirectories checkouts;
     private final Map<String, String> environment;
     private final Git git = new Git();
 
@@ -36,17 +36,17 @@ public final class GitBranchPuller implements AutoCloseable {
      */
     public GitBranchPuller(Path home, Map<String, String> environment) {
         this.home = home;
-        this.exports = new GitCheckoutDirectories(home);
+        this.checkouts = new GitCheckoutDirectories(home);
         this.environment = Map.copyOf(environment);
     }
 
     /** The result of a successful check of the branch. */
-    public sealed interface Look {
+    public sealed interface PollResult {
         /** Returns the hash of the commit at the tip of the registry's git branch. */
         String commit();
 
         /** The branch's commit is the one that is already checked out. */
-        record Same(String commit) implements Look {}
+        record Same(String commit) implements PollResult {}
 
         /**
          * The branch had a new commit, which is now checked out.
@@ -54,7 +54,7 @@ public final class GitBranchPuller implements AutoCloseable {
          * @param before the previous commit
          * @param rewound whether the branch was rewritten, so that it does not descend from the previous commit
          */
-        record Fetched(String commit, Optional<String> before, boolean rewound) implements Look {}
+        record Fetched(String commit, Optional<String> before, boolean rewound) implements PollResult {}
     }
 
     /**
@@ -63,11 +63,11 @@ public final class GitBranchPuller implements AutoCloseable {
      * @param commit the full hash
      * @param at when it was fetched
      */
-    public record Here(String commit, Instant at) {}
+    public record Checkout(String commit, Instant at) {}
 
     /** Returns the commit that is checked out, or empty if none has been fetched yet. */
-    public Optional<Here> here() {
-        return exports.present().map(present -> new Here(present.commit(), present.since()));
+    public Optional<Checkout> checkout() {
+        return checkouts.present().map(present -> new Checkout(present.commit(), present.since()));
     }
 
     // Checks the permissions of the token file. ssh checks those of a key file itself.
@@ -93,18 +93,20 @@ public final class GitBranchPuller implements AutoCloseable {
      * @throws FetchException when the branch cannot be fetched or its commit may not be used; the current checkout
      *     stays
      */
-    public Look look(DistributionSettings.Git wanted) throws FetchException {
-        requireKept(wanted);
+    public PollResult poll(DistributionSettings.Git settings) throws FetchException {
+        requireKept(settings);
         try {
             Git.Call call = GitSafeDirectory.trusted(
-                    new Git.Call(GitEnvironment.of(wanted, home, environment), wanted.timeout()), wanted.repo(), home);
-            String head = head(call, wanted);
-            Optional<GitCheckoutDirectories.Present> present = exports.present();
-            if (present.filter(now -> now.is(head, wanted)).isPresent()) {
-                return new Look.Same(head);
+                    new Git.Call(GitEnvironment.of(settings, home, environment), settings.timeout()),
+                    settings.repo(),
+                    home);
+            String head = head(call, settings);
+            Optional<GitCheckoutDirectories.Present> present = checkouts.present();
+            if (present.filter(now -> now.is(head, settings)).isPresent()) {
+                return new PollResult.Same(head);
             }
             DurableDirectory.makePrivate(home);
-            return fetch(new BareGitClone(git, call, home, head), wanted, present);
+            return fetch(new BareGitClone(git, call, home, head), settings, present);
         } catch (IOException disk) {
             throw FetchException.failed(
                     home + ": cannot be written (" + disk.getClass().getSimpleName() + ": " + disk.getMessage()
@@ -112,20 +114,20 @@ public final class GitBranchPuller implements AutoCloseable {
         }
     }
 
-    private String head(Git.Call call, DistributionSettings.Git wanted) throws FetchException {
-        String name = "refs/heads/" + wanted.branch();
-        String listed = git.run("git ls-remote", call, List.of("ls-remote", "--", wanted.repo(), name));
+    private String head(Git.Call call, DistributionSettings.Git settings) throws FetchException {
+        String name = "refs/heads/" + settings.branch();
+        String listed = git.run("git ls-remote", call, List.of("ls-remote", "--", settings.repo(), name));
         Matcher line = LISTED.matcher(listed);
         while (line.find()) {
             if (line.group(2).equals(name)) {
                 return line.group(1);
             }
         }
-        throw FetchException.failed(
-                "the repository has no branch '" + wanted.branch() + "'; push one, or set branch in distribution.yaml");
+        throw FetchException.failed("the repository has no branch '" + settings.branch()
+                + "'; push one, or set branch in distribution.yaml");
     }
 
-    private Look fetch(
+    private PollResult fetch(
             BareGitClone clone, DistributionSettings.Git git, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         boolean used = clone.exists();
@@ -142,7 +144,7 @@ public final class GitBranchPuller implements AutoCloseable {
         }
     }
 
-    private Look take(
+    private PollResult take(
             BareGitClone clone, DistributionSettings.Git git, Optional<GitCheckoutDirectories.Present> present)
             throws FetchException, IOException {
         String commit = clone.fetch(git);
@@ -150,7 +152,7 @@ public final class GitBranchPuller implements AutoCloseable {
             if (git.allowedSignersFile().isPresent()) {
                 clone.verify(commit, git.allowedSignersFile().get());
             }
-            Optional<String> fault = clone.tree(commit, git).fault();
+            Optional<String> fault = clone.tree(commit, git).refusal();
             if (fault.isPresent()) {
                 throw FetchException.refused(fault.get());
             }
@@ -159,15 +161,15 @@ public final class GitBranchPuller implements AutoCloseable {
                     ? FetchException.refused("commit " + shortened(commit) + " " + refused.reason())
                     : refused;
         }
-        Path into = exports.begin();
+        Path into = checkouts.begin();
         clone.export(commit, git, into);
-        exports.commit(into, commit, git);
+        checkouts.commit(into, commit, git);
         Optional<String> before = present.map(GitCheckoutDirectories.Present::commit);
-        boolean rewound = present.filter(old -> old.isOf(git) && !clone.wentOnFrom(old.commit()))
+        boolean rewound = present.filter(old -> old.isOf(git) && !clone.descendsFrom(old.commit()))
                 .isPresent();
-        clone.tidy();
+        clone.collectGarbage();
         OwnerOnlyPermissions.closeTree(home);
-        return new Look.Fetched(commit, before, rewound);
+        return new PollResult.Fetched(commit, before, rewound);
     }
 
     /** Shortens a commit's hash to 12 digits, for messages. */

@@ -10,10 +10,10 @@ import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** Turns git's output after a failure into one line that names the fault and the remedy, and has no secret. */
 final class GitErrors {
-    private static final Pattern TELLING =
+    private static final Pattern ERROR_LINE =
             Pattern.compile("(?:fatal|error|ERROR|remote|ssh): .*|.*(?:Permission denied|verification failed).*");
     private static final Pattern TIME_TAKEN = Pattern.compile(" after [0-9]+ (ms|milliseconds)");
-    private static final int MAX = 300;
+    private static final int MAX_LINE = 300;
 
     private static final List<Map.Entry<Pattern, String>> REMEDIES = List.of(
             Map.entry(
@@ -56,7 +56,7 @@ final class GitErrors {
             case Result.TimedOut late ->
                 what + " did not end within " + late.limit().toSeconds() + " s; is the repository reachable?";
             case Result.Stopped stopped -> what + " was stopped";
-            case Result.Ended ended -> what + ": " + told(ended);
+            case Result.Ended ended -> what + ": " + describe(ended);
         };
     }
 
@@ -66,22 +66,23 @@ final class GitErrors {
      */
     static String fault(Result result) {
         return result instanceof Result.Ended ended
-                ? remedy(ended).orElseGet(() -> TIME_TAKEN.matcher(said(ended)).replaceAll(""))
+                ? remedy(ended)
+                        .orElseGet(() -> TIME_TAKEN.matcher(errorLine(ended)).replaceAll(""))
                 : line("git", result);
     }
 
-    private static String told(Result.Ended ended) {
-        return said(ended) + remedy(ended).map(remedy -> "; " + remedy).orElse("");
+    private static String describe(Result.Ended ended) {
+        return errorLine(ended) + remedy(ended).map(remedy -> "; " + remedy).orElse("");
     }
 
-    private static String said(Result.Ended ended) {
+    private static String errorLine(Result.Ended ended) {
         List<String> lines = ended.output().lines().map(String::strip).toList();
-        String said = lines.stream()
-                .filter(line -> TELLING.matcher(line).matches())
+        String errorLine = lines.stream()
+                .filter(line -> ERROR_LINE.matcher(line).matches())
                 .findFirst()
                 .or(() -> lines.stream().filter(line -> !line.isEmpty()).reduce((first, last) -> last))
                 .orElse("ended with exit code " + ended.exit());
-        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(said), MAX);
+        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(errorLine), MAX_LINE);
     }
 
     private static Optional<String> remedy(Result.Ended ended) {

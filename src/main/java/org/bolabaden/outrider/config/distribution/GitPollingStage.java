@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.RegistryWatcher.Patience;
+import org.bolabaden.outrider.config.registry.load.RegistryWatcher.SettleTime;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
@@ -35,14 +35,14 @@ public final class GitPollingStage implements Stage {
     private static final Duration SLICE = Duration.ofSeconds(5);
     // The thread counts as stuck if one round takes longer. A fetch runs up to twenty git commands of up to ten minutes
     // each.
-    private static final Duration MAX_TURN = Duration.ofHours(4);
+    private static final Duration MAX_ITERATION = Duration.ofHours(4);
 
     private final ConfigurationDirectory directory;
-    private final GitBranchPuller pull;
+    private final GitBranchPuller puller;
     private final Runnable changed;
     private final EventSink events;
     private final InstantSource clock;
-    private final TaskTriggerCoalescer rounds = new TaskTriggerCoalescer();
+    private final TaskTriggerCoalescer coalescer = new TaskTriggerCoalescer();
     private final PeriodicWorker worker;
     private final AtomicLong updated = new AtomicLong();
     private final AtomicLong unchanged = new AtomicLong();
@@ -70,20 +70,20 @@ public final class GitPollingStage implements Stage {
             ConfigurationDirectory directory, Path stateDir, Runnable changed, EventSink events, InstantSource clock) {
         this.directory = directory;
         this.changed = changed;
-        this.pull = new GitBranchPuller(DistributionSettings.home(stateDir), System.getenv());
+        this.puller = new GitBranchPuller(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "distribution",
-                MAX_TURN,
+                MAX_ITERATION,
                 SLICE,
                 Duration.ofSeconds(1),
-                this::turn,
+                this::iterate,
                 bug -> failed(FetchException.failed("reading the files failed: " + bug)));
-        this.lastSuccess = pull.here().map(GitBranchPuller.Here::at);
+        this.lastSuccess = puller.checkout().map(GitBranchPuller.Checkout::at);
         read();
-        if (settings.git().isPresent() && pull.here().isEmpty()) {
-            rounds.run(() -> fetch(() -> {}));
+        if (settings.git().isPresent() && puller.checkout().isEmpty()) {
+            coalescer.run(() -> fetch(() -> {}));
         }
     }
 
@@ -109,7 +109,7 @@ public final class GitPollingStage implements Stage {
     /** Starts the thread, which fetches at once. */
     @Override
     public void start() {
-        rounds.ask();
+        coalescer.request();
         worker.start();
     }
 
@@ -123,25 +123,25 @@ public final class GitPollingStage implements Stage {
         DistributionSettings before = settings;
         read();
         if (!settings.equals(before)) {
-            ask();
+            requestFetch();
         }
     }
 
     /** Fetches now and waits at most 20 s for the result. Does nothing if no repository is configured. */
-    public void lookNow() {
+    public void fetchNow() {
         if (settings.git().isEmpty()) {
             return;
         }
         try {
-            rounds.await(ask(), MAX_FETCH);
+            coalescer.await(requestFetch(), MAX_FETCH);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Returns how long the file watcher waits for a change to finish, which depends on the method of distribution. */
-    public Patience settleTime() {
-        return settings.method().writesUnderUs() ? Patience.TRANSFERRED : Patience.PLAIN;
+    public SettleTime settleTime() {
+        return settings.method().writesUnderUs() ? SettleTime.TRANSFERRED : SettleTime.PLAIN;
     }
 
     /** Returns whether the registry is distributed between peers. */
@@ -150,12 +150,12 @@ public final class GitPollingStage implements Stage {
     }
 
     public RegistrySyncStatus status() {
-        Optional<GitBranchPuller.Here> here = settings.git().flatMap(git -> pull.here());
+        Optional<GitBranchPuller.Checkout> checkout = settings.git().flatMap(git -> puller.checkout());
         return new RegistrySyncStatus(
                 settings.method(),
                 settings.git().map(DistributionSettings.Git::branch),
-                here.map(GitBranchPuller.Here::commit),
-                here.map(GitBranchPuller.Here::at),
+                checkout.map(GitBranchPuller.Checkout::commit),
+                checkout.map(GitBranchPuller.Checkout::at),
                 error.map(FetchException::reason),
                 conflicts.stream().map(Path::toString).toList());
     }
@@ -169,7 +169,7 @@ public final class GitPollingStage implements Stage {
     }
 
     /** Returns the number of fetches by result. */
-    Map<String, Long> looks() {
+    Map<String, Long> fetchCounts() {
         return Map.of("updated", updated.get(), "unchanged", unchanged.get(), "failed", failed.get());
     }
 
@@ -184,17 +184,17 @@ public final class GitPollingStage implements Stage {
         }
     }
 
-    private long ask() {
-        long round = rounds.ask();
+    private long requestFetch() {
+        long round = coalescer.request();
         worker.wake();
         return round;
     }
 
-    private Duration turn() {
-        lookForConflicts();
-        if (rounds.isAsked() || !untilDue().isPositive()) {
+    private Duration iterate() {
+        checkConflicts();
+        if (coalescer.isRequested() || !untilDue().isPositive()) {
             lastFetch = Optional.of(Deadline.now());
-            rounds.run(() -> fetch(changed));
+            coalescer.run(() -> fetch(changed));
         }
         Duration left = untilDue();
         return left.compareTo(SLICE) < 0 ? left : SLICE;
@@ -211,7 +211,7 @@ public final class GitPollingStage implements Stage {
     private void fetch(Runnable onCommit) {
         settings.git().ifPresent(git -> {
             try {
-                succeeded(pull.look(git), git, onCommit);
+                succeeded(puller.poll(git), git, onCommit);
             } catch (FetchException fault) {
                 failed(fault);
             } catch (RuntimeException | Error broken) {
@@ -220,20 +220,20 @@ public final class GitPollingStage implements Stage {
         });
     }
 
-    private void succeeded(GitBranchPuller.Look look, DistributionSettings.Git git, Runnable onCommit) {
+    private void succeeded(GitBranchPuller.PollResult result, DistributionSettings.Git git, Runnable onCommit) {
         lastSuccess = Optional.of(clock.instant());
         Optional<FetchException> was = error;
         error = Optional.empty();
-        String now = GitBranchPuller.shortened(look.commit());
-        switch (look) {
-            case GitBranchPuller.Look.Same same -> {
+        String now = GitBranchPuller.shortened(result.commit());
+        switch (result) {
+            case GitBranchPuller.PollResult.Same same -> {
                 unchanged.incrementAndGet();
                 if (was.isPresent()) {
                     events.emit(
                             Event.info("registry_fetched").change(now, now).reason("the repository can be read again"));
                 }
             }
-            case GitBranchPuller.Look.Fetched fetched -> {
+            case GitBranchPuller.PollResult.Fetched fetched -> {
                 updated.incrementAndGet();
                 report(fetched, git);
                 onCommit.run();
@@ -241,7 +241,7 @@ public final class GitPollingStage implements Stage {
         }
     }
 
-    private void report(GitBranchPuller.Look.Fetched fetched, DistributionSettings.Git git) {
+    private void report(GitBranchPuller.PollResult.Fetched fetched, DistributionSettings.Git git) {
         String from = fetched.before().map(GitBranchPuller::shortened).orElse("none");
         String to = GitBranchPuller.shortened(fetched.commit());
         String branch = "branch " + git.branch();
@@ -258,15 +258,15 @@ public final class GitPollingStage implements Stage {
         if (!error.map(FetchException::fault).equals(Optional.of(failure.fault()))) {
             events.emit(Event.warn("registry_fetch_failed")
                     .reason(failure.reason()
-                            + pull.here()
-                                    .map(here -> "; commit " + GitBranchPuller.shortened(here.commit())
+                            + puller.checkout()
+                                    .map(checkout -> "; commit " + GitBranchPuller.shortened(checkout.commit())
                                             + " stays checked out")
                                     .orElse("")));
         }
         error = Optional.of(failure);
     }
 
-    private void lookForConflicts() {
+    private void checkConflicts() {
         Set<Path> now = directory.conflicts();
         if (!now.equals(conflicts)) {
             events.emit(
@@ -284,7 +284,7 @@ public final class GitPollingStage implements Stage {
     /** Aborts a running fetch and stops the thread. */
     @Override
     public void close() {
-        pull.close();
+        puller.close();
         worker.close();
     }
 }

@@ -57,7 +57,7 @@ record GitTreeListing(List<Entry> entries) {
     }
 
     /** Returns why the commit is refused, or empty if it is acceptable. */
-    Optional<String> fault() {
+    Optional<String> refusal() {
         if (entries.size() > MAX_FILES) {
             return Optional.of("has more than " + MAX_FILES + " files" + REMEDY);
         }
@@ -68,12 +68,12 @@ record GitTreeListing(List<Entry> entries) {
             return Optional.of("has more than " + (MAX_BYTES >> 20) + " MiB of files" + REMEDY);
         }
         return entries.stream()
-                .flatMap(entry -> fault(entry).stream())
+                .flatMap(entry -> refusal(entry).stream())
                 .findFirst()
                 .or(this::collision);
     }
 
-    private static Optional<String> fault(Entry entry) {
+    private static Optional<String> refusal(Entry entry) {
         if (entry.mode().equals(UNKNOWN)) {
             return Optional.of("has '" + shown(entry) + "', which git lists in an unknown format" + REMEDY);
         }

@@ -14,17 +14,17 @@ public final class RegistrySyncMetrics {
     private RegistrySyncMetrics() {}
 
     /** Registers the metrics of distribution. */
-    public static void register(RegistryReloader registry, GitPollingStage distribution, DynamicLabelMeters meters) {
+    public static void register(RegistryReloader reloader, GitPollingStage distribution, DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.registry.info",
                 "Always 1. The version label is a hash of the running services.yaml,"
                         + " equal on nodes with equal files.",
-                () -> Map.of(Tags.of("version", registry.running().registry().version()), 1));
+                () -> Map.of(Tags.of("version", reloader.running().registry().version()), 1));
         meters.counters(
                 "outrider.distribution.fetches",
                 "Fetches from the repository of services.yaml, by result.",
-                () -> distribution.looks().entrySet().stream()
-                        .collect(Collectors.toMap(look -> Tags.of("result", look.getKey()), Map.Entry::getValue)));
+                () -> distribution.fetchCounts().entrySet().stream()
+                        .collect(Collectors.toMap(entry -> Tags.of("result", entry.getKey()), Map.Entry::getValue)));
         meters.gauge(
                 "outrider.distribution.last.success.timestamp.seconds",
                 "Time of the last successful fetch from the repository, in seconds since 1970.",

@@ -9,23 +9,23 @@ import org.bolabaden.outrider.support.time.Deadline;
  * it.
  */
 final class TaskTriggerCoalescer {
-    private long desired;
+    private long requested;
     private long begun;
     private long done;
 
     /** Requests another run of the worker's task, and returns the number by which to wait for that run. */
-    synchronized long ask() {
-        desired = begun + 1;
-        return desired;
+    synchronized long request() {
+        requested = begun + 1;
+        return requested;
     }
 
     /**
-     * Waits for the worker to finish the run with this number, but no longer than {@code max}.
+     * Waits for the worker to finish the run with this number, but no longer than {@code timeout}.
      *
      * @return whether it has ended
      */
-    synchronized boolean await(long number, Duration max) throws InterruptedException {
-        Deadline deadline = Deadline.after(max);
+    synchronized boolean await(long number, Duration timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
         while (done < number && !deadline.hasPassed()) {
             // The wait is at least 1 ms, because wait(0) would wait forever.
             wait(Math.max(1, deadline.remaining().toMillis()));
@@ -34,8 +34,8 @@ final class TaskTriggerCoalescer {
     }
 
     /** Returns whether a run of the worker's task was requested and has not begun yet. */
-    synchronized boolean isAsked() {
-        return desired > begun;
+    synchronized boolean isRequested() {
+        return requested > begun;
     }
 
     /** Runs one round of work, and wakes the threads that wait for it. */

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param local whether the backend runs on this node
  * @param weight its share of the pool's traffic
  * @param url set if the backend is reached through its node's own proxy, by {@code http} or {@code https}
- * @param upstreamTls how its certificate is verified if it is reached by {@code https}
+ * @param backendTls how its certificate is verified if it is reached by {@code https}
  * @param check its health check
  * @param protocol the protocol that proxies and checks use with it
  * @param followed its server, if the backend comes from a followed HAProxy
@@ -30,7 +30,7 @@ public record Backend(
         boolean local,
         Weight weight,
         Optional<URI> url,
-        BackendTls upstreamTls,
+        BackendTls backendTls,
         HealthCheckDefinition check,
         BackendProtocol protocol,
         Optional<FollowedServer> followed) {
@@ -42,10 +42,10 @@ public record Backend(
             boolean local,
             Weight weight,
             Optional<URI> url,
-            BackendTls upstreamTls,
+            BackendTls backendTls,
             HealthCheckDefinition check,
             BackendProtocol protocol) {
-        this(id, node, address, local, weight, url, upstreamTls, check, protocol, Optional.empty());
+        this(id, node, address, local, weight, url, backendTls, check, protocol, Optional.empty());
     }
 
     /** Creates a backend without special protocol settings. It uses TLS only if its URL says so. */
@@ -56,20 +56,20 @@ public record Backend(
             boolean local,
             Weight weight,
             Optional<URI> url,
-            BackendTls upstreamTls,
+            BackendTls backendTls,
             HealthCheckDefinition check) {
-        this(id, node, address, local, weight, url, upstreamTls, check, BackendProtocol.PLAIN);
+        this(id, node, address, local, weight, url, backendTls, check, BackendProtocol.PLAIN);
     }
 
     /** Returns this backend with another health check. */
     public Backend with(HealthCheckDefinition other) {
-        return new Backend(id, node, address, local, weight, url, upstreamTls, other, protocol, followed);
+        return new Backend(id, node, address, local, weight, url, backendTls, other, protocol, followed);
     }
 
     /** Returns a copy of this backend that belongs to the given service and has the given check. */
     public Backend of(ServiceName service, HealthCheckDefinition other) {
         return new Backend(
-                new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, protocol);
+                new BackendId(service, id.endpoint()), node, address, local, weight, url, backendTls, other, protocol);
     }
 
     /** Returns true if a followed HAProxy has the server as a {@code backup}. */

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param time how long they are cached; 1 s to 365 days, in whole seconds
  */
 public record CachePolicy(Scope scope, Duration time) {
-    private static final Duration MAX = Duration.ofDays(365);
+    private static final Duration MAX_TIME = Duration.ofDays(365);
 
     /** Which responses are cached. The constants are the values in services.yaml. */
     public enum Scope {
@@ -25,7 +25,7 @@ public record CachePolicy(Scope scope, Duration time) {
     }
 
     public CachePolicy {
-        if (time.compareTo(Duration.ofSeconds(1)) < 0 || time.compareTo(MAX) > 0) {
+        if (time.compareTo(Duration.ofSeconds(1)) < 0 || time.compareTo(MAX_TIME) > 0) {
             throw new IllegalArgumentException("cache time out of range: " + time + " (1s to 365d)");
         }
     }

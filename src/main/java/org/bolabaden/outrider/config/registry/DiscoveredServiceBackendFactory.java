@@ -51,9 +51,9 @@ public final class DiscoveredServiceBackendFactory {
      * @param madeUp whether the host is a name of a pattern that the application may not know
      * @param check the check that services.yaml sets for the host; empty if there is none
      * @param detour whether the request goes to a third node's Traefik, which must forward it to the owner
-     * @param mark this node's secret
+     * @param secret this node's secret
      */
-    public record Asked(
+    public record ProbeRequest(
             ServiceName service,
             String host,
             Optional<String> path,
@@ -62,10 +62,10 @@ public final class DiscoveredServiceBackendFactory {
             boolean madeUp,
             Optional<HealthCheckDefinition.Http> check,
             boolean detour,
-            Optional<HopSecret> mark) {
+            Optional<HopSecret> secret) {
 
         private Map<String, String> headers() {
-            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, requirements, mark));
+            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, requirements, secret));
             if (detour) {
                 headers.put(HopHeaders.HEADER, HopHeaders.FIRST);
             }
@@ -83,25 +83,25 @@ public final class DiscoveredServiceBackendFactory {
      * @param schedule the schedule of the backend's check
      */
     public static Backend of(
-            Asked asked,
+            ProbeRequest probe,
             NodeName node,
             boolean local,
             URI edge,
             Optional<Path> ca,
             HealthCheckDefinition.Schedule schedule) {
         Endpoint endpoint = Endpoint.of(edge);
-        HealthCheckDefinition.Schedule patient = schedule.patient(SLOWEST_PAGE);
+        HealthCheckDefinition.Schedule withMaxWait = schedule.withMaxWait(SLOWEST_PAGE);
         return new Backend(
-                new BackendId(asked.service(), endpoint),
+                new BackendId(probe.service(), endpoint),
                 node,
                 endpoint,
                 local,
                 Weight.DEFAULT,
                 Optional.of(edge),
-                new BackendTls(ca, Optional.of(asked.host())),
-                asked.path().isPresent() || asked.check().isPresent()
-                        ? check(asked, patient)
-                        : connection(edge, patient));
+                new BackendTls(ca, Optional.of(probe.host())),
+                probe.path().isPresent() || probe.check().isPresent()
+                        ? check(probe, withMaxWait)
+                        : connection(edge, withMaxWait));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class DiscoveredServiceBackendFactory {
      *
      * @param at the address at which the container listens
      */
-    public static Backend asking(Backend edge, Endpoint at) {
+    public static Backend withContainerCheck(Backend edge, Endpoint at) {
         HealthCheckDefinition.Schedule schedule = edge.check().schedule();
         HealthCheckDefinition itself = new HealthCheckDefinition.Tcp(
                 new HealthCheckDefinition.Common(schedule, Optional.of(at.host()), Optional.of(at.port())),
@@ -134,26 +134,26 @@ public final class DiscoveredServiceBackendFactory {
                 : new HealthCheckDefinition.Tcp(schedule);
     }
 
-    private static HealthCheckDefinition check(Asked asked, HealthCheckDefinition.Schedule schedule) {
+    private static HealthCheckDefinition check(ProbeRequest probe, HealthCheckDefinition.Schedule schedule) {
         // If the check in services.yaml accepts any status, it only sets the schedule, and the default request is used.
         Optional<HealthCheckDefinition.Http> own =
-                asked.check().filter(check -> !check.expect().status().equals(HttpStatusRanges.ANY_RESPONSE));
+                probe.check().filter(check -> !check.expect().status().equals(HttpStatusRanges.ANY_RESPONSE));
         Map<String, String> headers =
                 new LinkedHashMap<>(own.map(check -> check.request().headers()).orElse(Map.of()));
-        headers.putAll(asked.headers());
+        headers.putAll(probe.headers());
         return new HealthCheckDefinition.Http(
                 new HealthCheckDefinition.Common(
-                        asked.check().map(HealthCheckDefinition::schedule).orElse(schedule)),
+                        probe.check().map(HealthCheckDefinition::schedule).orElse(schedule)),
                 new HealthCheckDefinition.Http.Request(
                         own.map(check -> check.request().method()).orElse("GET"),
-                        own.map(check -> check.request().path()).or(asked::path).orElse("/"),
-                        Optional.of(asked.host()),
+                        own.map(check -> check.request().path()).or(probe::path).orElse("/"),
+                        Optional.of(probe.host()),
                         headers,
                         own.map(check -> check.request().followRedirects()).orElse(false)),
                 own.map(HealthCheckDefinition.Http::expect)
-                        .map(expected -> asked.login() ? orLogin(expected) : expected)
+                        .map(expected -> probe.login() ? orLogin(expected) : expected)
                         .orElse(HealthCheckDefinition.Http.Expectation.of(
-                                asked.madeUp() ? IN_TIME : ANSWERED, Optional.empty())),
+                                probe.madeUp() ? IN_TIME : ANSWERED, Optional.empty())),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
     }

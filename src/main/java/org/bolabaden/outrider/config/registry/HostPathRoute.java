@@ -16,7 +16,7 @@ public record HostPathRoute(Service service, HostPattern host, String path) {
     /** Decides which service gets a request that several match: the most specific host first, then the longest path. */
     public static final Comparator<HostPathRoute> CLOSEST_FIRST = Comparator.comparing(
                     HostPathRoute::host, HostPattern.CLOSEST_FIRST)
-            .thenComparing(claim -> -claim.path.length());
+            .thenComparing(route -> -route.path.length());
 
     /**
      * Returns each pair of host and path that a service serves. A host that is redirected gets one pair, for all its
@@ -45,7 +45,7 @@ public record HostPathRoute(Service service, HostPattern host, String path) {
                 .findFirst()
                 .or(() -> services.stream()
                         .flatMap(service -> of(service).stream())
-                        .filter(claim -> claim.host.takes(host) && claim.covers(place.substring(host.length())))
+                        .filter(route -> route.host.takes(host) && route.covers(place.substring(host.length())))
                         .min(CLOSEST_FIRST)
                         .map(HostPathRoute::service));
     }
@@ -72,7 +72,7 @@ public record HostPathRoute(Service service, HostPattern host, String path) {
      * Returns whether the service at this host and path may restrict access, by its own rules or by Traefik
      * middlewares.
      */
-    public boolean isGuarded() {
-        return service.site().isGuarded() || service.middlewares().isPresent();
+    public boolean isProtected() {
+        return service.site().isProtected() || service.middlewares().isPresent();
     }
 }

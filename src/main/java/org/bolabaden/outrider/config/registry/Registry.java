@@ -102,17 +102,17 @@ public record Registry(
         if (nodes.containsKey(node) && nodes.containsKey(self)) {
             return NodeLookup.lower(node.value()).equals(NodeLookup.lower(self.value()));
         }
-        NodeLookup directory = directory(self);
-        return directory.isSelf(directory.nodeOf(node.value()));
+        NodeLookup lookup = lookup(self);
+        return lookup.isSelf(lookup.nodeOf(node.value()));
     }
 
     /** Returns the registry's name for the node whose configured name is {@code self}. */
     public NodeName nameOf(NodeName self) {
         // Most nodes have an entry of their exact name, which saves the walk through all backends.
-        return nodes.containsKey(self) ? self : directory(self).self();
+        return nodes.containsKey(self) ? self : lookup(self).self();
     }
 
-    private NodeLookup directory(NodeName self) {
+    private NodeLookup lookup(NodeName self) {
         List<String> hosts = backends().stream()
                 .filter(backend -> backend.url().isEmpty())
                 .map(backend -> backend.node().value())

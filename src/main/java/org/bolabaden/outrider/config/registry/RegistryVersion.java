@@ -9,16 +9,16 @@ import java.util.Optional;
  *
  * @param generation 1 for files that a node has found, and one more after each edit
  * @param services the number of services, which breaks ties so that a new node's empty registry never wins
- * @param version the hash of the registry's files
+ * @param hash the hash of the registry's files
  */
-public record RegistryVersion(long generation, int services, String version) implements Comparable<RegistryVersion> {
+public record RegistryVersion(long generation, int services, String hash) implements Comparable<RegistryVersion> {
     private static final Comparator<RegistryVersion> ORDER = Comparator.comparingLong(RegistryVersion::generation)
             .thenComparingInt(RegistryVersion::services)
-            .thenComparing(RegistryVersion::version);
+            .thenComparing(RegistryVersion::hash);
     private static final long LAST_GENERATION = 1L << 50;
 
     public RegistryVersion {
-        if (generation < 1 || generation > LAST_GENERATION || services < 0 || !version.matches("[0-9a-f]{1,64}")) {
+        if (generation < 1 || generation > LAST_GENERATION || services < 0 || !hash.matches("[0-9a-f]{1,64}")) {
             throw new IllegalArgumentException(
                     "malformed version ID of services.yaml," + " expected GENERATION-SERVICES-HASH");
         }
@@ -58,6 +58,6 @@ public record RegistryVersion(long generation, int services, String version) imp
 
     @Override
     public String toString() {
-        return generation + "-" + services + "-" + version;
+        return generation + "-" + services + "-" + hash;
     }
 }

@@ -236,7 +236,7 @@ public record Service(
     }
 
     /** Returns the protocol that proxies and checks use with the service's backends. */
-    public BackendProtocol wire() {
+    public BackendProtocol protocol() {
         return backends.isEmpty() ? BackendProtocol.PLAIN : backends.getFirst().protocol();
     }
 
@@ -266,7 +266,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(CopyPolicy word, Optional<ServiceTurn> chosen, List<Backend> inOrder) {
+    public Service with(CopyPolicy policy, Optional<ServiceTurn> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,
@@ -283,7 +283,7 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                word,
+                policy,
                 chosen,
                 namesBalance,
                 standbys,
@@ -296,7 +296,7 @@ public record Service(
     }
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */
-    public boolean isExclusive() {
+    public boolean hasSingleActiveBackend() {
         return primary.isPresent() || (section == RegistrySection.TCP && copyPolicy.takesTurns());
     }
 

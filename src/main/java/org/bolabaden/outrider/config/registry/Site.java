@@ -24,7 +24,7 @@ public record Site(
         Reach reach,
         Access access,
         Changes changes,
-        Entrance entryPoint,
+        EntryPoint entryPoint,
         boolean sticky,
         Optional<Duration> timeout,
         Optional<Integer> maxSessions,
@@ -34,7 +34,7 @@ public record Site(
             new Reach(List.of(), List.of()),
             new Access(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
             new Changes(false, Map.of(), Map.of(), false, Map.of()),
-            new Entrance(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), false),
+            new EntryPoint(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), false),
             false,
             Optional.empty(),
             Optional.empty(),
@@ -102,7 +102,7 @@ public record Site(
      * @param publicPort whether HAProxy binds the port of a tcp service at all addresses, whatever
      *     {@code haproxy.tcp_bind} says
      */
-    public record Entrance(
+    public record EntryPoint(
             Optional<String> resolver,
             Optional<String> options,
             boolean plain,
@@ -111,7 +111,7 @@ public record Site(
             boolean publicPort) {}
 
     public Site withPublicPort(boolean open) {
-        Entrance changed = new Entrance(
+        EntryPoint changed = new EntryPoint(
                 entryPoint.resolver,
                 entryPoint.options,
                 entryPoint.plain,
@@ -124,7 +124,7 @@ public record Site(
     }
 
     /** Returns whether the service may restrict access, by address, login or TLS options. */
-    public boolean isGuarded() {
+    public boolean isProtected() {
         return !access.allowed.isEmpty()
                 || access.users.isPresent()
                 || access.forward.isPresent()

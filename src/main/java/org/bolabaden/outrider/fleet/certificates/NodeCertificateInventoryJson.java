@@ -18,19 +18,19 @@ public final class NodeCertificateInventoryJson {
     private NodeCertificateInventoryJson() {}
 
     /** Writes the report. Equal reports give equal JSON. */
-    public static void write(NodeCertificateInventory report, ObjectNode json) {
+    public static void write(NodeCertificateInventory inventory, ObjectNode json) {
         ArrayNode held = json.putArray("held");
-        for (CertificateMetadata one : report.held()) {
+        for (CertificateMetadata certificate : inventory.held()) {
             ObjectNode written = held.addObject();
-            one.names().names().forEach(written.putArray("names")::add);
-            written.put("not_before", one.notBefore().toString())
-                    .put("not_after", one.notAfter().toString())
-                    .put("fingerprint", one.fingerprint())
-                    .put("issuers", one.issuers())
-                    .put("origin", one.origin().method().word())
-                    .put("by", one.origin().node().value());
+            certificate.names().names().forEach(written.putArray("names")::add);
+            written.put("not_before", certificate.notBefore().toString())
+                    .put("not_after", certificate.notAfter().toString())
+                    .put("fingerprint", certificate.fingerprint())
+                    .put("issuers", certificate.issuers())
+                    .put("origin", certificate.origin().method().word())
+                    .put("by", certificate.origin().node().value());
         }
-        json.putRawValue("orders", new RawValue(report.orders()));
+        json.putRawValue("orders", new RawValue(inventory.orders()));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class NodeCertificateInventoryJson {
         List<CertificateMetadata> held = json.path("held")
                 .valueStream()
                 .limit(NodeCertificateInventory.MAX_HELD)
-                .flatMap(one -> facts(one).stream())
+                .flatMap(one -> metadata(one).stream())
                 .toList();
         String orders = Optional.of(json.path("orders"))
                 .filter(JsonNode::isObject)
@@ -54,7 +54,7 @@ public final class NodeCertificateInventoryJson {
         return Optional.of(new NodeCertificateInventory(held, orders));
     }
 
-    private static Optional<CertificateMetadata> facts(JsonNode json) {
+    private static Optional<CertificateMetadata> metadata(JsonNode json) {
         try {
             return LowerCaseEnum.of(
                             CertificateOrigin.Method.values(),

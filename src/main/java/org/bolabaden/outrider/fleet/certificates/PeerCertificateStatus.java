@@ -6,10 +6,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /**
  * What this node knows of one peer's certificates.
  *
- * @param report the peer's last report to this process; empty if it has not answered yet or has no
+ * @param inventory the peer's last report to this process; empty if it has not answered yet or has no
  *     {@code certificates:}
  */
-public record PeerCertificateStatus(NodeName node, Contact contact, Optional<NodeCertificateInventory> report) {
+public record PeerCertificateStatus(NodeName node, Contact contact, Optional<NodeCertificateInventory> inventory) {
     /** Whether the peer answers. */
     public enum Contact {
         /** The peer has not been polled often enough to tell whether it answers. */

@@ -47,16 +47,19 @@ record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend backend, RouteCont
     static Optional<ContainerFailureDiagnosis> of(
             DiscoveredBackend backend, BackendHealth health, Function<Endpoint, ConsecutiveProbeFailures> ports) {
         return backend.container()
-                .filter(own -> own.kind() == RouteContainer.Kind.SERVERS)
-                .flatMap(
-                        own -> kind(own, health, own.ports().stream().map(ports).toList())
-                                .map(kind -> new ContainerFailureDiagnosis(kind, backend, own)));
+                .filter(container -> container.kind() == RouteContainer.Kind.SERVERS)
+                .flatMap(container -> kind(
+                                container,
+                                health,
+                                container.ports().stream().map(ports).toList())
+                        .map(kind -> new ContainerFailureDiagnosis(kind, backend, container)));
     }
 
-    private static Optional<Kind> kind(RouteContainer own, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
+    private static Optional<Kind> kind(
+            RouteContainer container, BackendHealth health, List<ConsecutiveProbeFailures> ports) {
         if (health.verdict().status() != BackendVerdict.Status.DOWN) {
             // Traefik answers a failed handshake with 500, which passes the check as an application's response would.
-            return own.tls() && health.answer() == SERVER_ERROR ? Optional.of(Kind.NO_TLS) : Optional.empty();
+            return container.tls() && health.lastStatus() == SERVER_ERROR ? Optional.of(Kind.NO_TLS) : Optional.empty();
         }
         if (ports.isEmpty()) {
             return Optional.of(Kind.NO_SERVER);
@@ -72,9 +75,9 @@ record ContainerFailureDiagnosis(Kind kind, DiscoveredBackend backend, RouteCont
                 && ports.stream().anyMatch(port -> port.failures() > 1)) {
             return Optional.of(Kind.ONE_REPLICA);
         }
-        boolean gateway = health.answer() == BAD_GATEWAY || health.answer() == GATEWAY_TIMEOUT;
+        boolean gateway = health.lastStatus() == BAD_GATEWAY || health.lastStatus() == GATEWAY_TIMEOUT;
         // An application that hangs up on a handshake makes Traefik answer 502.
-        Kind kind = own.tls() && health.answer() == BAD_GATEWAY ? Kind.NO_TLS : Kind.NO_ANSWER;
+        Kind kind = container.tls() && health.lastStatus() == BAD_GATEWAY ? Kind.NO_TLS : Kind.NO_ANSWER;
         return gateway && ports.stream().allMatch(ConsecutiveProbeFailures::passes)
                 ? Optional.of(kind)
                 : Optional.empty();

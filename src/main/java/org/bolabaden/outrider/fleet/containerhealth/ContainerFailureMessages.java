@@ -17,38 +17,38 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param running Docker's containers, which tell the ports that an application is meant to have
  */
-record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Container> running) {
+record ContainerFailureMessages(ContainerFailureDiagnosis diagnosis, List<Container> running) {
 
     SiteRequestPathFault fault() {
-        DiscoveredBackend backend = symptom.backend();
-        boolean failsUnseen = symptom.kind() == ContainerFailureDiagnosis.Kind.NO_TLS;
+        DiscoveredBackend backend = diagnosis.backend();
+        boolean failsUnseen = diagnosis.kind() == ContainerFailureDiagnosis.Kind.NO_TLS;
         return new SiteRequestPathFault(
                 NodeRoute.hostOf(backend.route()),
                 Optional.of(backend.backend().id().service().value()),
                 new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
-                        symptom.kind().word(),
+                        diagnosis.kind().word(),
                         "a container that Traefik cannot use",
                         why(),
-                        next(),
+                        remedy(),
                         failsUnseen && !backend.copy()));
     }
 
     private String why() {
-        String traefik = "Traefik on " + symptom.backend().backend().node();
-        String address = symptom.container().ports().stream()
+        String traefik = "Traefik on " + diagnosis.backend().backend().node();
+        String address = diagnosis.container().ports().stream()
                 .findFirst()
                 .map(Endpoint::toString)
                 .orElse("");
-        return switch (symptom.kind()) {
+        return switch (diagnosis.kind()) {
             case NO_SERVER ->
                 traefik + " has no healthy server in its service "
-                        + symptom.container().service();
+                        + diagnosis.container().service();
             case NEVER_OPEN -> traefik + " sends the requests to " + address + ", where no program listens";
             case CLOSED -> traefik + " sends the requests to " + address + ", where the application no longer listens";
             case ONE_REPLICA ->
                 traefik + " spreads the requests over "
-                        + symptom.container().ports().size() + " containers, and not all of them take connections";
+                        + diagnosis.container().ports().size() + " containers, and not all of them take connections";
             case UNREACHABLE -> traefik + " sends the requests to " + address + ", and that address does not answer";
             case NO_ANSWER -> address + " takes connections, but " + traefik + " gets no HTTP answer from it";
             case NO_TLS ->
@@ -57,8 +57,8 @@ record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Containe
         };
     }
 
-    private String next() {
-        return switch (symptom.kind()) {
+    private String remedy() {
+        return switch (diagnosis.kind()) {
             case NO_SERVER ->
                 "If the container runs, Traefik's own health check fails: correct " + key("healthcheck.path")
                         + ". Traefik's log shows the response to that check.";
@@ -84,7 +84,7 @@ record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Containe
     }
 
     private String ofPort() {
-        int port = symptom.container().ports().getFirst().port();
+        int port = diagnosis.container().ports().getFirst().port();
         List<Container.Port> ports = container().stream()
                 .flatMap(container -> container.ports().stream())
                 .filter(one -> !one.udp())
@@ -111,19 +111,19 @@ record ContainerFailureMessages(ContainerFailureDiagnosis symptom, List<Containe
     }
 
     private String key(String key) {
-        return symptom.container().service().endsWith("@" + LabelConfigParser.PROVIDER)
+        return diagnosis.container().service().endsWith("@" + LabelConfigParser.PROVIDER)
                 ? "the label " + label(key)
                 : "the " + key.replace('.', ' ') + " of the service "
-                        + symptom.container().service();
+                        + diagnosis.container().service();
     }
 
     private String label(String key) {
-        return "traefik.http.services." + symptom.container().service().replaceFirst("@.*", "") + ".loadbalancer."
+        return "traefik.http.services." + diagnosis.container().service().replaceFirst("@.*", "") + ".loadbalancer."
                 + key;
     }
 
     private Optional<Container> container() {
-        String route = symptom.backend().route();
+        String route = diagnosis.backend().route();
         String router = route.substring(route.indexOf(' ') + 1);
         if (!router.endsWith("@" + LabelConfigParser.PROVIDER)) {
             return Optional.empty();

@@ -12,12 +12,12 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 
 /**
- * Says whether a discovered backend needs a request, from the hello probes of its edge, its ports and its owner's report.
- * Not thread-safe.
+ * Says whether a discovered backend needs a request, from the hello probes of its edge, its ports and its owner's
+ * report. Not thread-safe.
  */
 final class ContainerProbeDecider {
     private final TraefikReachabilityMonitor reachability;
-    private final LocalContainerPortStates own;
+    private final LocalContainerPortStates ports;
     private final HealthTracker health;
     private List<DiscoveredBackend> followed = List.of();
     private Map<NodeName, Set<String>> healthyByNode = Map.of();
@@ -25,9 +25,10 @@ final class ContainerProbeDecider {
     /** The backends that their owners have stopped and begun to report as healthy. */
     record Reported(List<DiscoveredBackend> failing, List<DiscoveredBackend> healthy) {}
 
-    ContainerProbeDecider(TraefikReachabilityMonitor reachability, LocalContainerPortStates own, HealthTracker health) {
+    ContainerProbeDecider(
+            TraefikReachabilityMonitor reachability, LocalContainerPortStates ports, HealthTracker health) {
         this.reachability = reachability;
-        this.own = own;
+        this.ports = ports;
         this.health = health;
     }
 
@@ -40,7 +41,7 @@ final class ContainerProbeDecider {
     }
 
     /** Takes the routes that each other node reports as healthy, and returns what has changed. */
-    Reported heard(Map<NodeName, Set<String>> now) {
+    Reported onReports(Map<NodeName, Set<String>> now) {
         Map<NodeName, Set<String>> before = healthyByNode;
         healthyByNode = now;
         return new Reported(healthyOnlyIn(before, now), healthyOnlyIn(now, before));
@@ -56,14 +57,14 @@ final class ContainerProbeDecider {
         return healthyByNode.getOrDefault(backend.backend().node(), Set.of()).contains(backend.route());
     }
 
-    ContainerProbeDecision remedy(DiscoveredBackend backend) {
-        if (backend.gone() && !backend.isAsked()) {
+    ContainerProbeDecision decision(DiscoveredBackend backend) {
+        if (backend.gone() && !backend.isProbed()) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.ABSENT));
         }
-        return UnreachableTraefikBackendTracker.remedy(
-                greetings(backend),
-                backend.backend().local() ? own.remedy(backend) : ownersRemedy(backend),
-                reachability.budgets().ofHost(backend.backend().address()),
+        return UnreachableTraefikBackendTracker.decision(
+                edgeFailures(backend),
+                backend.backend().local() ? ports.decision(backend) : ownersDecision(backend),
+                reachability.rateLimiters().ofHost(backend.backend().address()),
                 () -> hasPromptCopy(backend));
     }
 
@@ -72,23 +73,23 @@ final class ContainerProbeDecider {
         return backend.copy()
                 && followed.stream()
                         .anyMatch(other -> other.backend().id().service().equals(service)
-                                && greetings(other).passes()
-                                && isWell(other));
+                                && edgeFailures(other).passes()
+                                && isHealthy(other));
     }
 
-    boolean isWell(DiscoveredBackend backend) {
+    boolean isHealthy(DiscoveredBackend backend) {
         return health.of(backend.backend().id())
-                .filter(InferredCheckResults::isWell)
+                .filter(InferredCheckResults::isHealthy)
                 .isPresent();
     }
 
-    ConsecutiveProbeFailures greetings(DiscoveredBackend backend) {
+    ConsecutiveProbeFailures edgeFailures(DiscoveredBackend backend) {
         return reachability.state(backend.backend().address()).failures();
     }
 
-    private ContainerProbeDecision ownersRemedy(DiscoveredBackend backend) {
+    private ContainerProbeDecision ownersDecision(DiscoveredBackend backend) {
         if (reportsHealthy(healthyByNode, backend)) {
-            return ContainerProbeDecision.WELL;
+            return ContainerProbeDecision.HEALTHY;
         }
         if (healthyByNode
                 .getOrDefault(backend.backend().node(), Set.of())
@@ -97,6 +98,6 @@ final class ContainerProbeDecider {
         }
         return backend.gone() && healthyByNode.containsKey(backend.backend().node())
                 ? ContainerProbeDecision.GONE
-                : ContainerProbeDecision.ASK;
+                : ContainerProbeDecision.PROBE;
     }
 }

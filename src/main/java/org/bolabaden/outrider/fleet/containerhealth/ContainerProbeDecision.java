@@ -7,19 +7,22 @@ import org.bolabaden.outrider.health.probe.FailureReason;
  * its ports.
  */
 sealed interface ContainerProbeDecision {
-    ContainerProbeDecision WELL = new Well();
+    ContainerProbeDecision HEALTHY = new Healthy();
     ContainerProbeDecision GONE = new Gone();
-    ContainerProbeDecision ASK = new Ask();
+    ContainerProbeDecision PROBE = new Probe();
 
     /** Nothing suggests that the container has a fault. */
-    record Well() implements ContainerProbeDecision {}
+    record Healthy() implements ContainerProbeDecision {}
 
     /** The node that owned the container no longer has it. */
     record Gone() implements ContainerProbeDecision {}
 
     /** Only a request to the container can tell its health. */
-    record Ask() implements ContainerProbeDecision {}
+    record Probe() implements ContainerProbeDecision {}
 
-    /** The container counts as dead without a check request, which would be slow to fail or be answered by an auth middleware. */
+    /**
+     * The container counts as dead without a check request, which would be slow to fail or be answered by an auth
+     * middleware.
+     */
     record Dead(FailureReason reason) implements ContainerProbeDecision {}
 }

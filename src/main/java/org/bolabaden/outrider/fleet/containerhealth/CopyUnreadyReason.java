@@ -38,7 +38,7 @@ public enum CopyUnreadyReason {
 
     static Optional<CopyUnreadyReason> reported(Set<String> entries, String route) {
         return Stream.of(values())
-                .filter(one -> entries.contains(one.entry(route)))
+                .filter(reason -> entries.contains(reason.entry(route)))
                 .findFirst();
     }
 }

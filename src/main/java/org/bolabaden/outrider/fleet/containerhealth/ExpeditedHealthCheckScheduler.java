@@ -14,31 +14,32 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
  */
 record ExpeditedHealthCheckScheduler(ProbeEngine engine, NodeSettings.HealthChecks settings) {
     private static final int FEW = 10;
-    private static final Duration APART = Duration.ofMillis(20);
+    private static final Duration SPACING = Duration.ofMillis(20);
 
     /**
      * Checks discovered containers that seem to have failed. If only a few of them have a copy that could take over,
      * those get all the checks for a verdict at once. The others are checked soon.
      */
-    void suspect(List<DiscoveredBackend> names) {
+    void suspect(List<DiscoveredBackend> backends) {
         List<DiscoveredBackend> copies =
-                names.stream().filter(DiscoveredBackend::copy).toList();
+                backends.stream().filter(DiscoveredBackend::copy).toList();
         if (copies.size() <= FEW) {
             copies.forEach(backend ->
                     engine.suspect(backend.backend().id(), settings.consecutiveFailures(), settings.succession()));
         } else {
             soon(copies);
         }
-        soon(names);
+        soon(backends);
     }
 
     /**
      * Makes the health checks of these discovered backends due soon. The request may still be skipped if the cheaper
      * checks of the owner's Traefik and the container's ports tell the result.
      */
-    void soon(List<DiscoveredBackend> names) {
-        if (!names.isEmpty()) {
-            engine.within(names.stream().map(backend -> backend.backend().id()).toList(), spread(names.size()));
+    void soon(List<DiscoveredBackend> backends) {
+        if (!backends.isEmpty()) {
+            engine.within(
+                    backends.stream().map(backend -> backend.backend().id()).toList(), spread(backends.size()));
         }
     }
 
@@ -55,6 +56,6 @@ record ExpeditedHealthCheckScheduler(ProbeEngine engine, NodeSettings.HealthChec
     }
 
     static Duration spread(int checks) {
-        return APART.multipliedBy(checks - 1L);
+        return SPACING.multipliedBy(checks - 1L);
     }
 }

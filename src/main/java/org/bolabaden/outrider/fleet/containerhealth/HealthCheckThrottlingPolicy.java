@@ -13,7 +13,7 @@ final class HealthCheckThrottlingPolicy {
      *
      * @param suspected whether a cheaper check, or a client's error, suggests that the container has just failed
      */
-    static Urgency ofWatched(State state, boolean suspected) {
+    static Urgency ofDiscovered(State state, boolean suspected) {
         return switch (state) {
             case State.Falling _ -> Urgency.URGENT;
             case State.Up _, State.Unpassed _, State.Busy _, State.Suspected _ ->
@@ -27,9 +27,9 @@ final class HealthCheckThrottlingPolicy {
      * Returns the urgency of a check from services.yaml. A backend in service keeps the user's pace, unless its edge
      * answers late.
      */
-    static Urgency ofWritten(State state, boolean edgeAnswersLate) {
+    static Urgency ofConfigured(State state, boolean edgeAnswersLate) {
         return state.status() == BackendVerdict.Status.UP && !edgeAnswersLate
                 ? Urgency.AT_ONCE
-                : ofWatched(state, false);
+                : ofDiscovered(state, false);
     }
 }

@@ -24,14 +24,14 @@ final class InferredCheckResults {
      * @param doubted whether the check was requested outside the schedule, as after a client's error
      */
     static Optional<ProbeResult> of(
-            ContainerProbeDecision remedy,
+            ContainerProbeDecision decision,
             BackendHealth health,
             ConsecutiveProbeFailures failures,
             boolean doubted,
             Instant now) {
-        return switch (remedy) {
+        return switch (decision) {
             case ContainerProbeDecision.Dead(FailureReason reason) -> Optional.of(failed(reason, health, now));
-            case ContainerProbeDecision.Well _ when !doubted && isWell(health) -> repeated(health, failures, now);
+            case ContainerProbeDecision.Healthy _ when !doubted && isHealthy(health) -> repeated(health, failures, now);
             case ContainerProbeDecision.Gone _
             when !doubted && health.state() instanceof State.Absent -> repeated(health, failures, now);
             default -> Optional.empty();
@@ -39,7 +39,7 @@ final class InferredCheckResults {
     }
 
     /** Returns true if the backend is fully up, and its last check passed. */
-    static boolean isWell(BackendHealth health) {
+    static boolean isHealthy(BackendHealth health) {
         return health.state() instanceof State.Up
                 && health.last().filter(ProbeResult::passed).isPresent();
     }

@@ -26,19 +26,19 @@ final class LocalContainerPortStates {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
     private final Map<Endpoint, ConsecutiveProbeFailures> streaks = new HashMap<>();
-    private final Map<BackendId, ScaleToZeroState> sleeps = new HashMap<>();
-    private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
+    private final Map<BackendId, ScaleToZeroState> scaleStates = new HashMap<>();
+    private Map<Endpoint, List<DiscoveredBackend>> backendsByPort = Map.of();
 
     /** Watches the ports of these containers from now on, and returns the checks that this needs. */
     Stream<Backend> follow(List<DiscoveredBackend> all) {
-        names = all.stream()
+        backendsByPort = all.stream()
                 .flatMap(backend -> ports(backend).stream().map(port -> Map.entry(port, backend)))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
-        streaks.keySet().retainAll(names.keySet());
+        streaks.keySet().retainAll(backendsByPort.keySet());
         Set<BackendId> ids = all.stream().map(backend -> backend.backend().id()).collect(Collectors.toSet());
-        sleeps.keySet().retainAll(ids);
-        return names.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
+        scaleStates.keySet().retainAll(ids);
+        return backendsByPort.entrySet().stream().map(port -> check(port.getKey(), port.getValue()));
     }
 
     /** A check from services.yaml tells of one container, but cannot choose among replicas. */
@@ -72,7 +72,9 @@ final class LocalContainerPortStates {
 
     /** Returns the results of those ports of the name that are checked. */
     Map<Endpoint, ConsecutiveProbeFailures> streaks(DiscoveredBackend backend) {
-        return ports(backend).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
+        return ports(backend).stream()
+                .filter(backendsByPort::containsKey)
+                .collect(Collectors.toMap(port -> port, this::streak));
     }
 
     List<BackendId> backends(Endpoint port) {
@@ -80,21 +82,22 @@ final class LocalContainerPortStates {
     }
 
     private List<DiscoveredBackend> behind(Endpoint port) {
-        return names.getOrDefault(port, List.of());
+        return backendsByPort.getOrDefault(port, List.of());
     }
 
     /** Records the result of a port's check, and returns the names whose probe decision has changed. */
-    List<DiscoveredBackend> seen(Endpoint port, ProbeResult result) {
+    List<DiscoveredBackend> onResult(Endpoint port, ProbeResult result) {
         List<DiscoveredBackend> behind = behind(port);
         if (result.passed() && streak(port).passes()) {
             // One open port makes a container healthy, so a port that stays open changes no decision.
             remember(port, result, behind);
             return List.of();
         }
-        List<ContainerProbeDecision> before = behind.stream().map(this::remedy).toList();
+        List<ContainerProbeDecision> before =
+                behind.stream().map(this::decision).toList();
         remember(port, result, behind);
         return IntStream.range(0, behind.size())
-                .filter(at -> !remedy(behind.get(at)).equals(before.get(at)))
+                .filter(at -> !decision(behind.get(at)).equals(before.get(at)))
                 .mapToObj(behind::get)
                 .toList();
     }
@@ -103,25 +106,27 @@ final class LocalContainerPortStates {
         if (!behind.isEmpty()) {
             streaks.put(port, streak(port).after(result));
         }
-        behind.forEach(backend -> change(backend, sleep -> sleep.afterPort(result)));
+        behind.forEach(backend -> change(backend, state -> state.afterPort(result)));
     }
 
-    ContainerProbeDecision remedy(DiscoveredBackend backend) {
+    ContainerProbeDecision decision(DiscoveredBackend backend) {
         return backend.container()
-                .map(own -> rules(backend, own).remedy())
-                .orElse(backend.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.ASK);
+                .map(container -> health(backend, container).decision())
+                .orElse(backend.gone() ? ContainerProbeDecision.GONE : ContainerProbeDecision.PROBE);
     }
 
-    private PassiveContainerHealth rules(DiscoveredBackend backend, RouteContainer own) {
+    private PassiveContainerHealth health(DiscoveredBackend backend, RouteContainer container) {
         return new PassiveContainerHealth(
-                backend.isAsked() ? own : own.shielded(),
-                own.ports().stream().map(this::streak).toList(),
-                sleep(backend));
+                backend.isProbed() ? container : container.shielded(),
+                container.ports().stream().map(this::streak).toList(),
+                scaleState(backend));
     }
 
     /** Records that a request for the name is being sent. */
-    void asking(DiscoveredBackend backend) {
-        if (backend.container().filter(own -> rules(backend, own).isClosed()).isPresent()) {
+    void onRequest(DiscoveredBackend backend) {
+        if (backend.container()
+                .filter(container -> health(backend, container).isClosed())
+                .isPresent()) {
             change(backend, ScaleToZeroState::asked);
         }
     }
@@ -130,43 +135,43 @@ final class LocalContainerPortStates {
      * Records a request's result. Returns true if the ports must now show whether the request has started the
      * container.
      */
-    boolean answered(DiscoveredBackend backend, ProbeResult result) {
+    boolean onResponse(DiscoveredBackend backend, ProbeResult result) {
         change(
                 backend,
-                sleep -> result.status() / 100 == 2 && maySleepUnseen(backend)
+                state -> result.status() / 100 == 2 && maySleepUnseen(backend)
                         ? ScaleToZeroState.SLEEPS
-                        : sleep.afterRequest(result));
+                        : state.afterRequest(result));
         if (ports(backend).isEmpty()) {
             // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
             // the request woke it.
-            change(backend, sleep -> sleep.step() == ScaleToZeroState.Step.ANSWERED ? ScaleToZeroState.DEAD : sleep);
+            change(backend, state -> state.step() == ScaleToZeroState.Step.ANSWERED ? ScaleToZeroState.DEAD : state);
         }
-        return sleep(backend).step() == ScaleToZeroState.Step.ANSWERED;
+        return scaleState(backend).step() == ScaleToZeroState.Step.ANSWERED;
     }
 
     /**
-     * A middleware that lets Outrider in does not authenticate, so it may well be one that starts the application. Its port may
-     * then close without a request to find out why, unless a copy waits to take over, or Docker has the container
-     * running.
+     * A middleware that lets Outrider in does not authenticate, so it may well be one that starts the application. Its
+     * port may then close without a request to find out why, unless a copy waits to take over, or Docker has the
+     * container running.
      */
     private static boolean maySleepUnseen(DiscoveredBackend backend) {
         return !backend.copy()
                 && backend.container()
-                        .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
+                        .filter(container -> container.service().endsWith("@" + LabelConfigParser.PROVIDER))
                         .isEmpty();
     }
 
     boolean sleeps(DiscoveredBackend backend) {
-        return sleep(backend).sleeps();
+        return scaleState(backend).sleeps();
     }
 
-    private ScaleToZeroState sleep(DiscoveredBackend backend) {
-        return sleeps.getOrDefault(backend.backend().id(), ScaleToZeroState.UNKNOWN);
+    private ScaleToZeroState scaleState(DiscoveredBackend backend) {
+        return scaleStates.getOrDefault(backend.backend().id(), ScaleToZeroState.UNKNOWN);
     }
 
     private void change(DiscoveredBackend backend, UnaryOperator<ScaleToZeroState> step) {
         if (backend.container().filter(RouteContainer::mayWake).isPresent()) {
-            sleeps.put(backend.backend().id(), step.apply(sleep(backend)));
+            scaleStates.put(backend.backend().id(), step.apply(scaleState(backend)));
         }
     }
 }

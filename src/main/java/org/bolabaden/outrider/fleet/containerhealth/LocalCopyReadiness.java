@@ -30,7 +30,7 @@ record LocalCopyReadiness(
     /** Traefik follows Docker within its providersThrottleDuration, by default two seconds, and is read after that. */
     private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(4);
 
-    Optional<CopyUnreadyReason> condition() {
+    Optional<CopyUnreadyReason> unreadyReason() {
         if (changes.isEmpty() && ports.size() < 2) {
             return Optional.empty();
         }
@@ -47,8 +47,8 @@ record LocalCopyReadiness(
     }
 
     /**
-     * Returns true while a response through Traefik says nothing about a new container: it may be an auth middleware's or a
-     * replica's.
+     * Returns true while a response through Traefik says nothing about a new container: it may be an auth middleware's
+     * or a replica's.
      */
     boolean awaitsPort() {
         return refuses() || all(Kind.STARTED).anyMatch(start -> isYoung(start) && !isChecked(start));
@@ -81,9 +81,9 @@ record LocalCopyReadiness(
     /** A container in the host's network has no address, so any server may be it. */
     private boolean isInTraefik(ContainerInTransition change) {
         return container
-                .filter(own -> change.addresses().isEmpty()
-                        || own.kind() != RouteContainer.Kind.SERVERS
-                        || own.ports().stream()
+                .filter(container -> change.addresses().isEmpty()
+                        || container.kind() != RouteContainer.Kind.SERVERS
+                        || container.ports().stream()
                                 .anyMatch(port -> change.addresses().contains(port.host())))
                 .isPresent();
     }
@@ -91,7 +91,7 @@ record LocalCopyReadiness(
     /** A service in a file may have a spare server that is meant to be off. */
     private boolean hasFailingReplica() {
         return container
-                        .filter(own -> own.service().endsWith("@" + LabelConfigParser.PROVIDER))
+                        .filter(container -> container.service().endsWith("@" + LabelConfigParser.PROVIDER))
                         .isPresent()
                 && ports.values().stream().anyMatch(ConsecutiveProbeFailures::passes)
                 && ports.values().stream().anyMatch(port -> port.failures() > 1);

@@ -15,14 +15,14 @@ final class LocalRouteHealthPublisher {
     private final Consumer<Set<String>> publisher;
     private final Set<String> healthy = new HashSet<>();
     private final Set<String> closed = new HashSet<>();
-    private Set<String> conditions = Set.of();
+    private Set<String> unreadyReasons = Set.of();
 
     LocalRouteHealthPublisher(Consumer<Set<String>> publisher) {
         this.publisher = publisher;
     }
 
-    void health(String route, boolean well) {
-        if (well ? healthy.add(route) : healthy.remove(route)) {
+    void health(String route, boolean isHealthy) {
+        if (isHealthy ? healthy.add(route) : healthy.remove(route)) {
             publish();
         }
     }
@@ -52,9 +52,9 @@ final class LocalRouteHealthPublisher {
         }
     }
 
-    void conditions(Set<String> entries) {
-        if (!conditions.equals(entries)) {
-            conditions = entries;
+    void unreadyReasons(Set<String> entries) {
+        if (!unreadyReasons.equals(entries)) {
+            unreadyReasons = entries;
             publish();
         }
     }
@@ -63,7 +63,7 @@ final class LocalRouteHealthPublisher {
         publisher.accept(Stream.of(
                         healthy.stream(),
                         closed.stream().map(LocalRouteHealthPublisher::closedEntry),
-                        conditions.stream())
+                        unreadyReasons.stream())
                 .flatMap(Function.identity())
                 .collect(Collectors.toSet()));
     }

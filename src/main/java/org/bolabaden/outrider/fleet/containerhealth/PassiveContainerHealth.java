@@ -13,15 +13,16 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(RouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroState sleep) {
+record PassiveContainerHealth(
+        RouteContainer container, List<ConsecutiveProbeFailures> ports, ScaleToZeroState scaleState) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
-    ContainerProbeDecision remedy() {
+    ContainerProbeDecision decision() {
         return switch (container.kind()) {
-            case INTERNAL -> ContainerProbeDecision.WELL;
-            case UNKNOWN -> blind();
-            case SERVERS -> !isClosed() || sleep.sleeps() ? ContainerProbeDecision.WELL : closed();
+            case INTERNAL -> ContainerProbeDecision.HEALTHY;
+            case UNKNOWN -> withoutPorts();
+            case SERVERS -> !isClosed() || scaleState.sleeps() ? ContainerProbeDecision.HEALTHY : closed();
         };
     }
 
@@ -38,27 +39,27 @@ record PassiveContainerHealth(RouteContainer container, List<ConsecutiveProbeFai
                     && ports.stream()
                             .allMatch(port ->
                                     port.everPassed() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
-            return silent ? dead() : ContainerProbeDecision.ASK;
+            return silent ? dead() : ContainerProbeDecision.PROBE;
         }
         // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
         // name may lead to another machine here than in Traefik's network.
         boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
         if (!ports.stream().allMatch(port -> port.everPassed() || (byAddress && port.failedBy(Kind.REFUSED)))) {
-            return blind();
+            return withoutPorts();
         }
-        return switch (container.mayWake() ? sleep.step() : ScaleToZeroState.Step.DEAD) {
-            case NOT_ASKED, ASKED -> ContainerProbeDecision.ASK;
-            case ANSWERED -> ContainerProbeDecision.WELL;
+        return switch (container.mayWake() ? scaleState.step() : ScaleToZeroState.Step.DEAD) {
+            case NOT_ASKED, ASKED -> ContainerProbeDecision.PROBE;
+            case ANSWERED -> ContainerProbeDecision.HEALTHY;
             case DEAD -> dead();
         };
     }
 
     /**
-     * Decides whether to send a check request to a container whose ports this node cannot see. An auth middleware would answer in
-     * its place, so a container behind one counts as healthy without a request.
+     * Decides whether to send a check request to a container whose ports this node cannot see. An auth middleware would
+     * answer in its place, so a container behind one counts as healthy without a request.
      */
-    private ContainerProbeDecision blind() {
-        return container.login() ? ContainerProbeDecision.WELL : ContainerProbeDecision.ASK;
+    private ContainerProbeDecision withoutPorts() {
+        return container.login() ? ContainerProbeDecision.HEALTHY : ContainerProbeDecision.PROBE;
     }
 
     private ContainerProbeDecision dead() {

@@ -53,29 +53,29 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final Supplier<ProbeEngine> engine;
     private final HealthTracker health;
     private final ProbeListener listener;
-    private final ProbeMetrics counts;
+    private final ProbeMetrics metrics;
     private final Supplier<Map<NodeName, Set<String>>> peers;
     private final Runnable publisher;
     private final TraefikReachabilityMonitor reachability;
-    private final TraefikReachabilityListener follower = this::onGreeting;
+    private final TraefikReachabilityListener edgeListener = this::onHelloResult;
     private final UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
-    private final LocalContainerPortStates own = new LocalContainerPortStates();
-    private final Map<BackendId, ContainerFailureDiagnosis> symptoms = new ConcurrentHashMap<>();
-    private final LocalRouteHealthPublisher reported = new LocalRouteHealthPublisher(this::publish);
+    private final LocalContainerPortStates portStates = new LocalContainerPortStates();
+    private final Map<BackendId, ContainerFailureDiagnosis> diagnoses = new ConcurrentHashMap<>();
+    private final LocalRouteHealthPublisher healthPublisher = new LocalRouteHealthPublisher(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
-    private final UnreadyCopyFilter gate;
-    private final ContainerProbeDecider adviser;
+    private final UnreadyCopyFilter unreadyFilter;
+    private final ContainerProbeDecider decider;
     private List<DiscoveredBackend> copies = List.of();
-    private @Nullable ExpeditedHealthCheckScheduler looks;
-    private Map<BackendId, DiscoveredBackend> names = Map.of();
+    private @Nullable ExpeditedHealthCheckScheduler scheduler;
+    private Map<BackendId, DiscoveredBackend> backendsById = Map.of();
 
     /**
      * Creates the filter, which watches no discovered container yet.
      *
      * @param engine supplies the engine whose listener this is, from the first configuration on
      * @param listener receives the backends' check results, both real and inferred
-     * @param counts counts the checks that were really made
+     * @param metrics counts the checks that were really made
      * @param peers for each other node, the routes whose containers it reports as healthy
      * @param publisher is run when the routes that this node reports as healthy have changed
      */
@@ -84,23 +84,23 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             Supplier<ProbeEngine> engine,
             HealthTracker health,
             ProbeListener listener,
-            ProbeMetrics counts,
+            ProbeMetrics metrics,
             Supplier<Map<NodeName, Set<String>>> peers,
             Runnable publisher) {
         this.discovery = discovery;
-        this.reachability = discovery.links().edges();
+        this.reachability = discovery.links().reachability();
         this.engine = engine;
         this.health = health;
         this.listener = listener;
-        this.counts = counts;
+        this.metrics = metrics;
         this.peers = peers;
         this.publisher = publisher;
-        this.adviser = new ContainerProbeDecider(reachability, own, health);
-        this.gate = new UnreadyCopyFilter(
+        this.decider = new ContainerProbeDecider(reachability, portStates, health);
+        this.unreadyFilter = new UnreadyCopyFilter(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
                         .isPresent(),
-                own::streaks);
+                portStates::streaks);
     }
 
     /**
@@ -109,13 +109,13 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      */
     @Override
     public synchronized void configure(Configuration running) {
-        looks = new ExpeditedHealthCheckScheduler(
+        scheduler = new ExpeditedHealthCheckScheduler(
                 engine.get(), running.settings().healthChecks());
         reachability
-                .budgets()
+                .rateLimiters()
                 .follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
-        looks.soon(adviser.followed().stream()
+        scheduler.soon(decider.followed().stream()
                 .filter(backend -> health.of(backend.backend().id())
                         .flatMap(BackendHealth::last)
                         .isEmpty())
@@ -135,60 +135,61 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     /** Follows the copies of the last routing decision. */
     public synchronized void follow() {
-        if (looks == null) {
+        if (scheduler == null) {
             return;
         }
         List<DiscoveredBackend> before = copies;
         copies = discovery.view().copies();
         if (!copies.equals(before)) {
-            watch(copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(), looks);
+            watch(copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(), scheduler);
         }
         Set<ServiceName> inTurns = discovery.running().registry().services().values().stream()
                 .filter(service -> service.copyPolicy().takesTurns())
                 .map(Service::name)
                 .collect(Collectors.toSet());
-        recheck(gate.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
+        recheck(unreadyFilter.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
 
-        reported.conditions(gate.entries());
+        healthPublisher.unreadyReasons(unreadyFilter.entries());
     }
 
-    private void watch(List<DiscoveredBackend> now, ExpeditedHealthCheckScheduler looks) {
-        adviser.follow(now);
-        Map<BackendId, DiscoveredBackend> before = names;
-        names = now.stream()
+    private void watch(List<DiscoveredBackend> now, ExpeditedHealthCheckScheduler scheduler) {
+        decider.follow(now);
+        Map<BackendId, DiscoveredBackend> before = backendsById;
+        backendsById = now.stream()
                 .collect(Collectors.toMap(backend -> backend.backend().id(), backend -> backend, (one, other) -> one));
-        symptoms.entrySet().removeIf(one -> !one.getValue().backend().equals(names.get(one.getKey())));
-        suspected.retainAll(names.keySet());
-        reachability.greet(follower, byEdge.follow(now));
-        List<Backend> ports = own.follow(copies.stream()
+        diagnoses.entrySet().removeIf(one -> !one.getValue().backend().equals(backendsById.get(one.getKey())));
+        suspected.retainAll(backendsById.keySet());
+        reachability.sendHellosTo(edgeListener, byEdge.follow(now));
+        List<Backend> ports = portStates
+                .follow(copies.stream()
                         .filter(LocalContainerPortStates::needsPorts)
                         .toList())
                 .toList();
-        looks.engine().beside(LocalContainerPortStates.SERVICE, ports);
-        looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
-        looks.soon(now.stream()
+        scheduler.engine().beside(LocalContainerPortStates.SERVICE, ports);
+        scheduler.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
+        scheduler.soon(now.stream()
                 .filter(backend -> !backend.equals(before.get(backend.backend().id())))
                 .toList());
-        reported.keepOnly(now);
+        healthPublisher.keepOnly(now);
     }
 
     /**
      * Checks a discovered host again when its owner starts or stops reporting the container as healthy, or falls
      * silent.
      */
-    public synchronized void heard() {
+    public synchronized void onReports() {
         Map<NodeName, Set<String>> healthyByNode = peers.get();
-        ContainerProbeDecider.Reported changed = adviser.heard(healthyByNode);
-        recheck(gate.heard(healthyByNode, Instant.now()));
-        if (looks != null) {
+        ContainerProbeDecider.Reported changed = decider.onReports(healthyByNode);
+        recheck(unreadyFilter.onReports(healthyByNode, Instant.now()));
+        if (scheduler != null) {
             suspect(changed.failing());
-            looks.soon(changed.healthy());
+            scheduler.soon(changed.healthy());
         }
     }
 
     private void suspect(List<DiscoveredBackend> failing) {
         failing.forEach(backend -> suspected.add(backend.backend().id()));
-        looks().suspect(failing);
+        scheduler().suspect(failing);
     }
 
     @Override
@@ -200,77 +201,84 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     private synchronized Optional<Duration> skipRequest(Backend backend, boolean doubted) {
-        DiscoveredBackend discovered = names.get(backend.id());
+        DiscoveredBackend discovered = backendsById.get(backend.id());
         Optional<BackendHealth> before = health.of(backend.id());
         if (discovered == null || before.isEmpty()) {
             return Optional.empty();
         }
-        ContainerProbeDecision remedy = gate.closed(backend.id())
+        ContainerProbeDecision decision = unreadyFilter
+                .closed(backend.id())
                 .<ContainerProbeDecision>map(ContainerProbeDecision.Dead::new)
-                .orElseGet(() -> adviser.remedy(discovered));
+                .orElseGet(() -> decider.decision(discovered));
         // Only a new request shows that a symptom is over.
-        boolean asked = doubted || symptoms.containsKey(backend.id());
+        boolean asked = doubted || diagnoses.containsKey(backend.id());
         Optional<ProbeResult> known =
-                InferredCheckResults.of(remedy, before.get(), adviser.greetings(discovered), asked, Instant.now());
+                InferredCheckResults.of(decision, before.get(), decider.edgeFailures(discovered), asked, Instant.now());
         if (known.isEmpty()) {
-            own.asking(discovered);
+            portStates.onRequest(discovered);
             return Optional.empty();
         }
         Duration delay = judged(discovered, InferredCheckResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
         return Optional.of(
-                remedy instanceof ContainerProbeDecision.Dead ? delay : reachability.onBeat(resting, Instant.now()));
+                decision instanceof ContainerProbeDecision.Dead
+                        ? delay
+                        : reachability.untilNextBatch(resting, Instant.now()));
     }
 
     @Override
     public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
-        Optional<TraefikProbeRateLimiter> budget = reachability.budgets().at(backend.address());
-        if (budget.isEmpty()
+        Optional<TraefikProbeRateLimiter> rateLimiter =
+                reachability.rateLimiters().at(backend.address());
+        if (rateLimiter.isEmpty()
                 || TraefikReachabilityMonitor.owns(backend)
                 || backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
             return Optional.empty();
         }
-        return Optional.of(new CheckThrottlePolicy(budget.get(), urgency(backend.id(), doubted, budget.get())));
+        return Optional.of(
+                new CheckThrottlePolicy(rateLimiter.get(), urgency(backend.id(), doubted, rateLimiter.get())));
     }
 
     private synchronized CheckThrottlePolicy.Urgency urgency(
             BackendId id, boolean doubted, TraefikProbeRateLimiter rateLimiter) {
-        DiscoveredBackend backend = names.get(id);
+        DiscoveredBackend backend = backendsById.get(id);
         return health.of(id)
                 .map(health -> backend == null
-                        ? HealthCheckThrottlingPolicy.ofWritten(health.state(), rateLimiter.answersLate())
-                        : HealthCheckThrottlingPolicy.ofWatched(
+                        ? HealthCheckThrottlingPolicy.ofConfigured(health.state(), rateLimiter.answersLate())
+                        : HealthCheckThrottlingPolicy.ofDiscovered(
                                 health.state(), suspected.contains(id) || (doubted && backend.copy())))
                 .orElse(CheckThrottlePolicy.Urgency.FIRST);
     }
 
     @Override
     public Duration onResult(Backend backend, ProbeResult result) {
-        counts.onResult(backend, result);
+        metrics.onResult(backend, result);
         if (TraefikReachabilityMonitor.owns(backend)) {
             return reachability.onResult(backend, result);
         }
         if (backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
             return onPort(backend, result);
         }
-        return gate.follows(backend.id().service())
+        return unreadyFilter.follows(backend.id().service())
                 ? onDiscovered(backend, result)
                 : listener.onResult(backend, result);
     }
 
     private synchronized Duration onDiscovered(Backend backend, ProbeResult result) {
 
-        DiscoveredBackend discovered = names.get(backend.id());
+        DiscoveredBackend discovered = backendsById.get(backend.id());
         if (discovered == null) {
-            return throughGate(backend, result);
+            return throughUnreadyFilter(backend, result);
         }
-        if (own.answered(discovered, result)) {
+        if (portStates.onResponse(discovered, result)) {
             LocalContainerPortStates.ports(discovered)
-                    .forEach(port -> looks().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
+                    .forEach(port ->
+                            scheduler().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
         }
-        boolean waking = own.sleeps(discovered) && ScaleToZeroState.isHeld(result);
+        boolean waking = portStates.sleeps(discovered) && ScaleToZeroState.isHeld(result);
         ProbeResult seen = InferredCheckResults.byRoundTrip(result, waking);
-        if (result.passed() && own.remedy(discovered) instanceof ContainerProbeDecision.Dead(FailureReason reason)) {
+        if (result.passed()
+                && portStates.decision(discovered) instanceof ContainerProbeDecision.Dead(FailureReason reason)) {
             seen = health.of(backend.id())
                     .map(health -> InferredCheckResults.failed(reason, health, result.at()))
                     .orElse(seen);
@@ -280,46 +288,48 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     private Duration judged(DiscoveredBackend backend, ProbeResult result) {
         suspected.remove(backend.backend().id());
-        Duration delay = throughGate(backend.backend(), result);
+        Duration delay = throughUnreadyFilter(backend.backend(), result);
         if (backend.backend().local()) {
             BackendId id = backend.backend().id();
             health.of(id)
-                    .flatMap(health -> ContainerFailureDiagnosis.of(backend, health, own::streak))
-                    .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
-            reported.closed(
-                    backend.route(), !backend.isAsked() && own.remedy(backend) instanceof ContainerProbeDecision.Dead);
-            reported.health(backend.route(), adviser.isWell(backend));
+                    .flatMap(health -> ContainerFailureDiagnosis.of(backend, health, portStates::streak))
+                    .ifPresentOrElse(diagnosis -> diagnoses.put(id, diagnosis), () -> diagnoses.remove(id));
+            healthPublisher.closed(
+                    backend.route(),
+                    !backend.isProbed() && portStates.decision(backend) instanceof ContainerProbeDecision.Dead);
+            healthPublisher.health(backend.route(), decider.isHealthy(backend));
         }
         return delay;
     }
 
-    private Duration throughGate(Backend backend, ProbeResult result) {
-        ProbeResult counted = gate.overrule(backend.id(), result)
+    private Duration throughUnreadyFilter(Backend backend, ProbeResult result) {
+        ProbeResult counted = unreadyFilter
+                .overrule(backend.id(), result)
                 .flatMap(reason ->
                         health.of(backend.id()).map(health -> InferredCheckResults.failed(reason, health, result.at())))
                 .orElse(result);
         Duration delay = listener.onResult(backend, counted);
-        recheck(gate.judged(backend.id(), counted, Instant.now()));
+        recheck(unreadyFilter.judged(backend.id(), counted, Instant.now()));
         return delay;
     }
 
     private void recheck(List<DiscoveredBackend> changed) {
         if (!changed.isEmpty()) {
-            looks().atOnce(changed);
-            reported.conditions(gate.entries());
+            scheduler().atOnce(changed);
+            healthPublisher.unreadyReasons(unreadyFilter.entries());
         }
     }
 
     /** Returns what the owner of a discovered backend says of it, whether or not it has a copy. Never blocks. */
-    public Optional<CopyUnreadyReason> condition(BackendId backend) {
-        return gate.condition(backend);
+    public Optional<CopyUnreadyReason> unreadyReason(BackendId backend) {
+        return unreadyFilter.unreadyReason(backend);
     }
 
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
     public List<SiteRequestPathFault> faults() {
-        return symptoms.values().stream()
-                .map(symptom ->
-                        new ContainerFailureMessages(symptom, discovery.view().containers()).fault())
+        return diagnoses.values().stream()
+                .map(diagnosis ->
+                        new ContainerFailureMessages(diagnosis, discovery.view().containers()).fault())
                 .sorted(Comparator.comparing(SiteRequestPathFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();
@@ -331,51 +341,53 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     private synchronized Duration onPort(Backend port, ProbeResult result) {
-        List<DiscoveredBackend> changed = own.seen(port.address(), result);
-        List<BackendId> behind = own.backends(port.address());
-        behind.forEach(id -> recheck(gate.review(id.service(), Instant.now())));
+        List<DiscoveredBackend> changed = portStates.onResult(port.address(), result);
+        List<BackendId> behind = portStates.backends(port.address());
+        behind.forEach(id -> recheck(unreadyFilter.review(id.service(), Instant.now())));
         if (result.passed()) {
-            looks().soon(changed);
+            scheduler().soon(changed);
         } else {
             suspect(changed);
         }
-        if (!result.passed() && behind.stream().anyMatch(gate::isStarting)) {
-            return looks().settings().fastInterval();
+        if (!result.passed() && behind.stream().anyMatch(unreadyFilter::isStarting)) {
+            return scheduler().settings().fastInterval();
         }
-        return own.streak(port.address())
-                .unusualDelay(looks().settings().fastInterval())
-                .orElseGet(() -> reachability.onBeat(port.check().schedule().interval(), result.at()));
+        return portStates
+                .streak(port.address())
+                .unusualDelay(scheduler().settings().fastInterval())
+                .orElseGet(() ->
+                        reachability.untilNextBatch(port.check().schedule().interval(), result.at()));
     }
 
-    private synchronized Duration onGreeting(Endpoint edge, TraefikReachability state) {
+    private synchronized Duration onHelloResult(Endpoint edge, TraefikReachability state) {
         ConsecutiveProbeFailures failures = state.failures();
-        List<DiscoveredBackend> changed = byEdge.seen(edge, failures);
+        List<DiscoveredBackend> changed = byEdge.onResult(edge, failures);
         if (failures.passes()) {
-            looks().soon(changed);
+            scheduler().soon(changed);
         } else if (UnreachableTraefikBackendTracker.isUnanswered(failures)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
-            suspect(byEdge.names(edge).stream()
-                    .filter(backend ->
-                            adviser.isWell(backend) && adviser.remedy(backend) instanceof ContainerProbeDecision.Dead)
+            suspect(byEdge.backendsBehind(edge).stream()
+                    .filter(backend -> decider.isHealthy(backend)
+                            && decider.decision(backend) instanceof ContainerProbeDecision.Dead)
                     .toList());
         } else {
             suspect(changed);
         }
-        Duration fast = looks().settings().fastInterval();
+        Duration fast = scheduler().settings().fastInterval();
         return failures.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
     }
 
-    private ExpeditedHealthCheckScheduler looks() {
-        return Objects.requireNonNull(looks);
+    private ExpeditedHealthCheckScheduler scheduler() {
+        return Objects.requireNonNull(scheduler);
     }
 
     @Override
     public void onStart(Backend backend, long lateNanos) {
-        counts.onStart(lateNanos);
+        metrics.onStart(lateNanos);
     }
 
     @Override
-    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return TraefikReachabilityMonitor.owns(backend) ? Optional.empty() : listener.oneMore(backend, failed);
+    public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+        return TraefikReachabilityMonitor.owns(backend) ? Optional.empty() : listener.extraCheck(backend, failed);
     }
 }

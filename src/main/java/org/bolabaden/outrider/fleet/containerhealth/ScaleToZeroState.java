@@ -10,14 +10,14 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  *
  * <p>Both have a closed port, so one request is sent through Traefik. A 2xx, or no response in time, comes from the
  * middleware: the container sleeps, and its closed port no longer counts as a failure. Any other response may be an
- * auth middleware's, so the port is checked again. If it is still closed, the container is dead. If it is open, either the
- * request woke the container or a restart ended by chance, so it counts as sleeping only after the second time.
+ * auth middleware's, so the port is checked again. If it is still closed, the container is dead. If it is open, either
+ * the request woke the container or a restart ended by chance, so it counts as sleeping only after the second time.
  *
  * @param step how far the test of the presently closed port has come
  * @param wakings how often a request seemed to start the container
- * @param answered when the response came; empty before that
+ * @param answeredAt when the response came; empty before that
  */
-record ScaleToZeroState(Step step, int wakings, Optional<Instant> answered) {
+record ScaleToZeroState(Step step, int wakings, Optional<Instant> answeredAt) {
     static final ScaleToZeroState UNKNOWN = new ScaleToZeroState(Step.NOT_ASKED, 0, Optional.empty());
 
     static final ScaleToZeroState DEAD = new ScaleToZeroState(Step.DEAD, 0, Optional.empty());
@@ -74,7 +74,7 @@ record ScaleToZeroState(Step step, int wakings, Optional<Instant> answered) {
                 if (result.passed()) {
                     yield new ScaleToZeroState(Step.NOT_ASKED, wakings + 1, Optional.empty());
                 }
-                boolean earlier = answered.filter(result.at()::isBefore).isPresent();
+                boolean earlier = answeredAt.filter(result.at()::isBefore).isPresent();
                 // The port is still closed, so the container is dead, unless this check is older than the response to
                 // the
                 // wake-up request. That exception applies only once, so a clock that was set back cannot prolong it.

@@ -28,56 +28,58 @@ final class UnreachableTraefikBackendTracker {
     /** For each edge that has failed two hello probes in a row, whether it still takes connections. */
     private final Map<Endpoint, Boolean> failing = new HashMap<>();
 
-    private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
+    private Map<Endpoint, List<DiscoveredBackend>> backendsByEdge = Map.of();
 
     /** Sets the discovered backends to watch, and returns one hello probe for each Traefik through which they go. */
     Map<Endpoint, TlsHelloProbe> follow(List<DiscoveredBackend> all) {
-        names = all.stream()
+        backendsByEdge = all.stream()
                 .collect(Collectors.groupingBy(backend -> backend.backend().address()));
-        failing.keySet().retainAll(names.keySet());
-        Map<Endpoint, TlsHelloProbe> greetings = new HashMap<>();
-        names.forEach(
-                (edge, behind) -> greetings.put(edge, greeting(behind.getFirst().backend())));
-        return greetings;
+        failing.keySet().retainAll(backendsByEdge.keySet());
+        Map<Endpoint, TlsHelloProbe> probes = new HashMap<>();
+        backendsByEdge.forEach(
+                (edge, behind) -> probes.put(edge, helloProbe(behind.getFirst().backend())));
+        return probes;
     }
 
-    private static TlsHelloProbe greeting(Backend first) {
+    private static TlsHelloProbe helloProbe(Backend first) {
         Duration timeout = first.check().schedule().timeout();
         return new TlsHelloProbe(
                 Optional.of(
-                        first.upstreamTls().serverName().orElse(first.address().host())),
+                        first.backendTls().serverName().orElse(first.address().host())),
                 timeout,
                 timeout);
     }
 
-    List<DiscoveredBackend> names(Endpoint edge) {
-        return names.getOrDefault(edge, List.of());
+    List<DiscoveredBackend> backendsBehind(Endpoint edge) {
+        return backendsByEdge.getOrDefault(edge, List.of());
     }
 
     /** Returns the usual time between two hello probes of an edge; empty if no backend is behind it. */
     Optional<Duration> interval(Endpoint edge) {
-        return names(edge).stream()
+        return backendsBehind(edge).stream()
                 .findFirst()
                 .map(backend -> backend.backend().check().schedule().interval());
     }
 
     /**
-     * Takes an edge's hello probes after a new result, and returns the discovered backends behind it to check now. These
-     * are all of them after the second failure in a row and on recovery from that. After the first failure, perhaps a
-     * lost packet, they are only those with a copy. An edge that takes connections and does not answer may be
+     * Takes an edge's hello probes after a new result, and returns the discovered backends behind it to check now.
+     * These are all of them after the second failure in a row and on recovery from that. After the first failure,
+     * perhaps a lost packet, they are only those with a copy. An edge that takes connections and does not answer may be
      * overloaded, so its first failure brings on no check.
      */
-    List<DiscoveredBackend> seen(Endpoint edge, ConsecutiveProbeFailures failures) {
+    List<DiscoveredBackend> onResult(Endpoint edge, ConsecutiveProbeFailures failures) {
         boolean unanswered = isUnanswered(failures);
         if (failures.failures() == 1) {
             return unanswered
                     ? List.of()
-                    : names(edge).stream().filter(DiscoveredBackend::copy).toList();
+                    : backendsBehind(edge).stream()
+                            .filter(DiscoveredBackend::copy)
+                            .toList();
         }
-        boolean turned = failures.passes()
+        boolean changed = failures.passes()
                 ? failing.remove(edge) != null
                 : !Objects.equals(failing.put(edge, unanswered), unanswered);
-        return turned ? names(edge) : List.of();
+        return changed ? backendsBehind(edge) : List.of();
     }
 
     /** Returns true if an edge that used to answer has taken the last hello probe, and not answered it in time. */
@@ -93,22 +95,22 @@ final class UnreachableTraefikBackendTracker {
      *
      * @param promptCopy tells whether the edge of another copy answers in time
      */
-    static ContainerProbeDecision remedy(
+    static ContainerProbeDecision decision(
             ConsecutiveProbeFailures failures,
             ContainerProbeDecision ofOwner,
-            TraefikProbeRateLimiter edge,
+            TraefikProbeRateLimiter rateLimiter,
             BooleanSupplier promptCopy) {
         if (failures.passes() || ofOwner instanceof ContainerProbeDecision.Dead) {
             return ofOwner;
         }
         if (!failures.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)) {
-            return ContainerProbeDecision.ASK;
+            return ContainerProbeDecision.PROBE;
         }
-        if (failures.failures() == 1 || (edge.answersLate() && !promptCopy.getAsBoolean())) {
+        if (failures.failures() == 1 || (rateLimiter.answersLate() && !promptCopy.getAsBoolean())) {
             return ofOwner;
         }
-        return failures.everPassed() || edge.speed() != TraefikResponsiveness.PROMPT
+        return failures.everPassed() || rateLimiter.responsiveness() != TraefikResponsiveness.PROMPT
                 ? HANGS
-                : ContainerProbeDecision.ASK;
+                : ContainerProbeDecision.PROBE;
     }
 }

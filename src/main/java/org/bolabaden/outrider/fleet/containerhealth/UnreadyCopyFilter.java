@@ -27,20 +27,20 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Keeps clients from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The reason then
- * stands for the copy's checks. A routine one makes it absent, which takes effect at once, ends with one response, and is
- * no fault.
+ * stands for the copy's checks. A routine one makes it absent, which takes effect at once, ends with one response, and
+ * is no fault.
  *
  * <p>The node's whole copy is passed over, since a router to its good containers would go round their labels. The last
  * copy is left to its checks, and serves as on one host. So are copies that take turns, whose clients would otherwise
  * move to other data.
  *
- * <p>Only {@link #condition} and {@link #follows} are thread-safe.
+ * <p>Only {@link #unreadyReason} and {@link #follows} are thread-safe.
  */
 final class UnreadyCopyFilter {
 
     private final Predicate<BackendId> isUp;
     private final Function<DiscoveredBackend, Map<Endpoint, ConsecutiveProbeFailures>> ports;
-    private final Map<BackendId, Finding> findings = new ConcurrentHashMap<>();
+    private final Map<BackendId, UnreadyCopy> unreadyCopies = new ConcurrentHashMap<>();
     private final Map<String, OwnRoute> ownRoutes = new HashMap<>();
     private volatile Map<ServiceName, List<DiscoveredBackend>> copies = Map.of();
     private Set<ServiceName> takingTurns = Set.of();
@@ -51,13 +51,13 @@ final class UnreadyCopyFilter {
      *
      * @param spare whether another copy can take its clients
      * @param certain whether the reason holds against a check that passes
-     * @param awaitsAnswer whether only a response is missing to end its start
+     * @param awaitsResponse whether only a response is missing to end its start
      */
-    private record Finding(
-            DiscoveredBackend copy, CopyUnreadyReason condition, boolean spare, boolean certain, boolean awaitsAnswer) {
+    private record UnreadyCopy(
+            DiscoveredBackend copy, CopyUnreadyReason reason, boolean spare, boolean certain, boolean awaitsResponse) {
 
-        Finding withSpare() {
-            return new Finding(copy, condition, true, certain, awaitsAnswer);
+        UnreadyCopy withSpare() {
+            return new UnreadyCopy(copy, reason, true, certain, awaitsResponse);
         }
     }
 
@@ -90,7 +90,7 @@ final class UnreadyCopyFilter {
         ownRoutes.values().removeIf(route -> StoppedContainerClaimRetention.isOver(route.last, now));
         copies = all.stream().collect(Collectors.groupingBy(copy -> id(copy).service()));
         takingTurns = inTurns;
-        findings.keySet().retainAll(all.stream().map(UnreadyCopyFilter::id).collect(Collectors.toSet()));
+        unreadyCopies.keySet().retainAll(all.stream().map(UnreadyCopyFilter::id).collect(Collectors.toSet()));
         all.stream()
                 .filter(copy -> copy.backend().local())
                 .forEach(copy -> route(copy, now).changes = concerning(copy, changes));
@@ -107,7 +107,7 @@ final class UnreadyCopyFilter {
     }
 
     /** Takes what the other nodes report of their routes. Returns the copies to check now. */
-    List<DiscoveredBackend> heard(Map<NodeName, Set<String>> byNode, Instant now) {
+    List<DiscoveredBackend> onReports(Map<NodeName, Set<String>> byNode, Instant now) {
         boolean same = reports.equals(byNode);
         reports = byNode;
         return same ? List.of() : reviewAll(now);
@@ -122,7 +122,7 @@ final class UnreadyCopyFilter {
     /** Judges a service's copies anew, and returns those for which something has changed. */
     List<DiscoveredBackend> review(ServiceName service, Instant now) {
         List<DiscoveredBackend> all = copies.getOrDefault(service, List.of());
-        Map<BackendId, Finding> found = new HashMap<>();
+        Map<BackendId, UnreadyCopy> found = new HashMap<>();
         all.forEach(copy ->
                 (copy.backend().local() ? ofOwn(copy, now) : ofPeer(copy)).ifPresent(one -> found.put(id(copy), one)));
         if (!found.isEmpty()
@@ -132,20 +132,21 @@ final class UnreadyCopyFilter {
         }
         List<DiscoveredBackend> changed = new ArrayList<>();
         for (DiscoveredBackend copy : all) {
-            Finding next = found.get(id(copy));
-            if (!Objects.equals(next, next == null ? findings.remove(id(copy)) : findings.put(id(copy), next))) {
+            UnreadyCopy next = found.get(id(copy));
+            if (!Objects.equals(
+                    next, next == null ? unreadyCopies.remove(id(copy)) : unreadyCopies.put(id(copy), next))) {
                 changed.add(copy);
             }
         }
         return changed;
     }
 
-    private Optional<Finding> ofPeer(DiscoveredBackend copy) {
+    private Optional<UnreadyCopy> ofPeer(DiscoveredBackend copy) {
         return CopyUnreadyReason.reported(reports.getOrDefault(copy.backend().node(), Set.of()), copy.route())
-                .map(condition -> new Finding(copy, condition, false, true, false));
+                .map(reason -> new UnreadyCopy(copy, reason, false, true, false));
     }
 
-    private Optional<Finding> ofOwn(DiscoveredBackend copy, Instant now) {
+    private Optional<UnreadyCopy> ofOwn(DiscoveredBackend copy, Instant now) {
         OwnRoute route = route(copy, now);
         // Each check of a port asks, and nearly always about one container that has not changed.
         if (route.changes.isEmpty() && LocalContainerPortStates.ports(copy).size() < 2) {
@@ -154,33 +155,33 @@ final class UnreadyCopyFilter {
         List<ContainerInTransition> open = route.changes.stream()
                 .filter(change -> !route.answered.contains(change))
                 .toList();
-        LocalCopyReadiness own = new LocalCopyReadiness(copy.container(), open, ports.apply(copy), now);
-        return own.condition().map(condition -> {
-            if (condition != CopyUnreadyReason.STARTING) {
-                return new Finding(copy, condition, false, true, false);
+        LocalCopyReadiness readiness = new LocalCopyReadiness(copy.container(), open, ports.apply(copy), now);
+        return readiness.unreadyReason().map(reason -> {
+            if (reason != CopyUnreadyReason.STARTING) {
+                return new UnreadyCopy(copy, reason, false, true, false);
             }
             // A successor is absent before its first request, which may take long. A node's first container already
             // has clients when Outrider learns of it, and loses them only for a failure.
-            boolean certain = own.hasStartAfter(route.first)
-                    ? own.awaitsPort() || !route.passedOver.containsAll(open)
-                    : own.refuses();
-            return new Finding(copy, condition, false, certain, !own.awaitsPort());
+            boolean certain = readiness.hasStartAfter(route.first)
+                    ? readiness.awaitsPort() || !route.passedOver.containsAll(open)
+                    : readiness.refuses();
+            return new UnreadyCopy(copy, reason, false, certain, !readiness.awaitsPort());
         });
     }
 
     /** Returns why the copy gets no clients, whatever a check would say. */
     Optional<FailureReason> closed(BackendId id) {
-        return finding(id)
+        return unreadyCopy(id)
                 .filter(one -> one.spare() && one.certain())
-                .map(one -> one.condition().reason());
+                .map(one -> one.reason().reason());
     }
 
     /** Returns the reason that counts in place of a check's result; empty if the result counts. */
     Optional<FailureReason> overrule(BackendId id, ProbeResult result) {
         return closed(id)
-                .or(() -> finding(id)
+                .or(() -> unreadyCopy(id)
                         .filter(one -> one.spare() && isOfContainer(result))
-                        .map(one -> one.condition().reason()));
+                        .map(one -> one.reason().reason()));
     }
 
     /**
@@ -191,9 +192,9 @@ final class UnreadyCopyFilter {
         boolean ends = result.failure()
                 .map(reason -> !reason.isAbsence() && !isOfContainer(result))
                 .orElseGet(() -> isUp.test(id));
-        finding(id).filter(one -> one.copy().backend().local()).ifPresent(one -> {
+        unreadyCopy(id).filter(one -> one.copy().backend().local()).ifPresent(one -> {
             OwnRoute route = route(one.copy(), now);
-            if (ends && one.awaitsAnswer()) {
+            if (ends && one.awaitsResponse()) {
                 route.answered = route.changes;
             } else if (!result.passed()) {
                 route.passedOver = route.changes;
@@ -207,19 +208,19 @@ final class UnreadyCopyFilter {
                 && (result.status() != 0 || ScaleToZeroState.isHeld(result));
     }
 
-    Optional<CopyUnreadyReason> condition(BackendId id) {
-        return finding(id).map(Finding::condition);
+    Optional<CopyUnreadyReason> unreadyReason(BackendId id) {
+        return unreadyCopy(id).map(UnreadyCopy::reason);
     }
 
     boolean isStarting(BackendId id) {
-        return condition(id).equals(Optional.of(CopyUnreadyReason.STARTING));
+        return unreadyReason(id).equals(Optional.of(CopyUnreadyReason.STARTING));
     }
 
     /** Returns why this node's copies are unready, for its report. */
     Set<String> entries() {
-        return findings.values().stream()
+        return unreadyCopies.values().stream()
                 .filter(one -> one.copy().backend().local())
-                .map(one -> one.condition().entry(one.copy().route()))
+                .map(one -> one.reason().entry(one.copy().route()))
                 .collect(Collectors.toSet());
     }
 
@@ -227,8 +228,8 @@ final class UnreadyCopyFilter {
         return copies.containsKey(service);
     }
 
-    private Optional<Finding> finding(BackendId id) {
-        return Optional.ofNullable(findings.get(id));
+    private Optional<UnreadyCopy> unreadyCopy(BackendId id) {
+        return Optional.ofNullable(unreadyCopies.get(id));
     }
 
     private OwnRoute route(DiscoveredBackend copy, Instant now) {

@@ -44,7 +44,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param shared the services that were made from both
  * @param copies the discovered backends
  * @param watched those of them for which the user wrote no check
- * @param paces the least time between two checks of a healthy backend, by its service
+ * @param minIntervals the least time between two checks of a healthy backend, by its service
  */
 public record ConfigWithDiscoveredServices(
         Configuration configured,
@@ -54,7 +54,7 @@ public record ConfigWithDiscoveredServices(
         Configuration running,
         List<DiscoveredBackend> copies,
         List<DiscoveredBackend> watched,
-        Map<ServiceName, Duration> paces) {
+        Map<ServiceName, Duration> minIntervals) {
 
     /**
      * Puts the discovered routes into force.
@@ -109,8 +109,8 @@ public record ConfigWithDiscoveredServices(
     }
 
     /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
-    public Optional<Duration> pace(BackendId backend) {
-        return Optional.ofNullable(paces.get(backend.service()));
+    public Optional<Duration> minInterval(BackendId backend) {
+        return Optional.ofNullable(minIntervals.get(backend.service()));
     }
 
     /** Returns the events for the routes, owners and hops that have changed since an earlier state. */
@@ -130,10 +130,10 @@ public record ConfigWithDiscoveredServices(
     /**
      * Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it.
      *
-     * @param home the routers of this node that are not shared
+     * @param localOnly the routers of this node that are not shared
      */
-    public Optional<RequestDestination> taker(List<LocalOnlyRouter> home, String asked) {
-        return new RequestRouterMatcher(this, home, RouteLookupRequest.of(asked)).taker();
+    public Optional<RequestDestination> destination(List<LocalOnlyRouter> localOnly, String asked) {
+        return new RequestRouterMatcher(this, localOnly, RouteLookupRequest.of(asked)).destination();
     }
 
     NodeName self() {
@@ -159,20 +159,20 @@ public record ConfigWithDiscoveredServices(
     /**
      * Builds discovery's status for the operator.
      *
-     * @param home the routers of this node that no hop can share
+     * @param localOnly the routers of this node that no hop can share
      * @param fault why this node's Traefik cannot be read now
-     * @param edge the remedies for the settings of this node's Traefik; empty if it was never read
-     * @param faults further remedies
+     * @param remedies the remedies for the settings of this node's Traefik; empty if it was never read
+     * @param moreRemedies further remedies
      */
     public DiscoveryStatus status(
-            List<LocalOnlyRouter> home,
+            List<LocalOnlyRouter> localOnly,
             Optional<String> fault,
-            Optional<TraefikHopRemedies> edge,
-            List<String> faults) {
-        ClientIpRemedies hops = new ClientIpRemedies(choices);
-        Map<NodeName, Integer> offered = new TreeMap<>();
-        choices.offers()
-                .forEach((node, routes) -> offered.put(node, (int) routes.routes().stream()
+            Optional<TraefikHopRemedies> remedies,
+            List<String> moreRemedies) {
+        ClientIpRemedies clientIp = new ClientIpRemedies(choices);
+        Map<NodeName, Integer> routeCounts = new TreeMap<>();
+        choices.routesByNode()
+                .forEach((node, routes) -> routeCounts.put(node, (int) routes.routes().stream()
                         .filter(route -> route.gone().isEmpty())
                         .count()));
         List<String> refused = choices.nodes().peers().isEmpty()
@@ -181,31 +181,31 @@ public record ConfigWithDiscoveredServices(
                                 configured.settings(),
                                 configured.registry(),
                                 input.hops().resolved())
-                        .refusals(input.offers());
+                        .refusals(input.routesByNode());
         return new DiscoveryStatus(
                 true,
                 Stream.of(
-                                home.stream(),
-                                hops.atHome(),
+                                localOnly.stream(),
+                                clientIp.localOnly(),
                                 new RejectedHostClaimHandler(self(), shared.routes(), shared.refused())
-                                        .atHome(choices.own()
+                                        .localOnly(choices.own()
                                                 .map(NodeRoutes::routes)
                                                 .orElse(List.of())))
                         .flatMap(some -> some)
                         .toList(),
                 fault,
-                offered,
+                routeCounts,
                 Stream.of(
-                                edge.map(own -> own.lines(
+                                remedies.map(traefik -> traefik.lines(
                                                 choices, configured.registry().discovery()))
                                         .orElse(List.of()),
                                 refused,
-                                faults)
+                                moreRemedies)
                         .flatMap(List::stream)
                         .toList(),
                 hops(),
                 shared.unserved(),
-                hops.excused().toList(),
+                clientIp.excused().toList(),
                 refused);
     }
 }

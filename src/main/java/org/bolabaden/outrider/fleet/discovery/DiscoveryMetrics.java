@@ -17,17 +17,17 @@ public final class DiscoveryMetrics {
                 "1 while the routes from container labels can be read from this node's Traefik API.",
                 () -> Optional.of(status.get())
                         .filter(DiscoveryStatus::on)
-                        .map(now -> now.fault().isEmpty() ? 1 : 0));
+                        .map(current -> current.fault().isEmpty() ? 1 : 0));
         meters.gauges(
                 "outrider.discovered.routes",
                 "Routes that the node shares with all nodes, as it last reported.",
                 () -> routes(status.get()));
     }
 
-    private static Map<Tags, Number> routes(DiscoveryStatus now) {
+    private static Map<Tags, Number> routes(DiscoveryStatus current) {
         Map<Tags, Number> routes = new HashMap<>();
-        if (now.on()) {
-            now.offered().forEach((node, count) -> routes.put(Tags.of("node", node.value()), count));
+        if (current.on()) {
+            current.routeCounts().forEach((node, count) -> routes.put(Tags.of("node", node.value()), count));
         }
         return routes;
     }

@@ -12,10 +12,10 @@ import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
  * Discovery's status for the operator, apart from the services that it makes. Immutable.
  *
  * @param on true if the settings switch discovery on
- * @param home the routers of this node's Traefik that other nodes do not serve
+ * @param localOnly the routers of this node's Traefik that other nodes do not serve
  * @param fault why this node's Traefik cannot be read now; empty if it can
- * @param offered how many routes each node reported last
- * @param remedy the settings to change in this node's Traefik
+ * @param routeCounts how many routes each node reported last
+ * @param remedies the settings to change in this node's Traefik
  * @param hops the hop that this node uses to each entry point of the other nodes
  * @param unserved the routes of other nodes that this node refuses
  * @param excused one sentence for each route of this node that may be unsafe on the hop by headers, and stays shared
@@ -24,10 +24,10 @@ import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
  */
 public record DiscoveryStatus(
         boolean on,
-        List<LocalOnlyRouter> home,
+        List<LocalOnlyRouter> localOnly,
         Optional<String> fault,
-        Map<NodeName, Integer> offered,
-        List<String> remedy,
+        Map<NodeName, Integer> routeCounts,
+        List<String> remedies,
         List<HopToPeerEntryPoint> hops,
         List<RefusedPeerRoute> unserved,
         List<String> excused,
@@ -38,6 +38,6 @@ public record DiscoveryStatus(
             false, List.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public DiscoveryStatus {
-        home = List.copyOf(home);
+        localOnly = List.copyOf(localOnly);
     }
 }

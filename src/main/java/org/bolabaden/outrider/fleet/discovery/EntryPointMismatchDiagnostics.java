@@ -30,8 +30,8 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
 
     static EntryPointMismatchDiagnostics among(DiscoveredServicesMergeResult.Input input) {
         SortedMap<String, EntryPointSummary> living = new TreeMap<>();
-        input.offers()
-                .forEach((node, routes) -> routes.facts()
+        input.routesByNode()
+                .forEach((node, routes) -> routes.capabilities()
                         .map(TraefikCapabilities::summary)
                         .filter(summary ->
                                 !summary.ports().isEmpty() && !input.nodes().isDead(node))
@@ -49,7 +49,8 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
                 .flatMap(port -> new EntryPointMismatchDiagnostics(installed)
                                 .anyDifference(port)
                                 .map(why -> cause(port, why, APPLY, now))
-                                .or(() -> difference(port, Port::guards, EntryPointMismatchDiagnostics::middlewares)
+                                .or(() -> difference(
+                                                port, Port::accessControl, EntryPointMismatchDiagnostics::middlewares)
                                         .map(why -> cause(
                                                 port,
                                                 why,
@@ -58,9 +59,9 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
                                 .stream());
     }
 
-    private static Cause cause(String port, String why, String next, Instant now) {
+    private static Cause cause(String port, String why, String remedy, Instant now) {
         return Cause.ofConfiguration(
-                CauseKind.DRIFT, port, "the nodes' entry points at port " + port + " differ", why, next, now);
+                CauseKind.DRIFT, port, "the nodes' entry points at port " + port + " differ", why, remedy, now);
     }
 
     private Optional<String> anyDifference(String port) {
@@ -86,7 +87,7 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
     }
 
     /** Says what each group of nodes has; empty if all nodes with that port agree in the aspect. */
-    private Optional<String> difference(String port, Function<Port, ?> aspect, Function<Port, String> words) {
+    private Optional<String> difference(String port, Function<Port, ?> aspect, Function<Port, String> describe) {
         if (nodes.values().stream()
                         .flatMap(one -> one.at(port).stream())
                         .map(aspect)
@@ -97,7 +98,7 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
         }
         Map<String, List<String>> groups = new LinkedHashMap<>();
         nodes.forEach((node, summary) -> summary.at(port)
-                .ifPresent(one -> groups.computeIfAbsent(words.apply(one), _ -> new ArrayList<>())
+                .ifPresent(one -> groups.computeIfAbsent(describe.apply(one), _ -> new ArrayList<>())
                         .add(node)));
         return Optional.of(groups.entrySet().stream()
                 .map(group -> NameListFormatter.of(group.getValue())
@@ -107,7 +108,9 @@ record EntryPointMismatchDiagnostics(SortedMap<String, EntryPointSummary> nodes)
     }
 
     private static String middlewares(Port port) {
-        String guards = port.guards().isEmpty() ? "" : " (access control: " + String.join(", ", port.guards()) + ")";
-        return port.middlewares().isEmpty() ? "no middleware" : String.join(", ", port.middlewares()) + guards;
+        String accessControl = port.accessControl().isEmpty()
+                ? ""
+                : " (access control: " + String.join(", ", port.accessControl()) + ")";
+        return port.middlewares().isEmpty() ? "no middleware" : String.join(", ", port.middlewares()) + accessControl;
     }
 }

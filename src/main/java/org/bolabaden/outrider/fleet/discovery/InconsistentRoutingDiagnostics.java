@@ -29,15 +29,15 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
                         new TlsOptionsMismatchDiagnostics(
-                                        self, discovered.input().offers(), now)
+                                        self, discovered.input().routesByNode(), now)
                                 .all(),
                         EntryPointMismatchDiagnostics.among(discovered.input()).causes(now),
                         new UnsharedWildcardHostWarnings(
-                                        discovered.input().offers(),
+                                        discovered.input().routesByNode(),
                                         discovered.configured().registry().discovery())
                                 .notes(now),
                         AccessControlMismatch.among(discovered.shared().routes())
-                                .map(copies -> copies.cause(now)))
+                                .map(mismatch -> mismatch.cause(now)))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -100,8 +100,8 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                     + ", so this node cannot insert a router that forwards to the active copy instead of its own;"
                     + " set the two routers' priorities further apart");
         }
-        return discovered.input().offers().entrySet().stream()
-                .filter(node -> node.getValue().facts().isEmpty())
+        return discovered.input().routesByNode().entrySet().stream()
+                .filter(node -> node.getValue().capabilities().isEmpty())
                 .map(node -> node.getKey() + " runs an earlier release, which balances requests across the copies")
                 .findFirst();
     }
@@ -112,7 +112,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                 .registry()
                 .service(route.name())
                 .flatMap(Service::route)
-                .map(DiscoveredRoute::variants)
+                .map(DiscoveredRoute::routers)
                 .stream()
                 .flatMap(List::stream);
     }

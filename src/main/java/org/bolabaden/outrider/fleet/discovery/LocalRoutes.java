@@ -32,44 +32,49 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /** What this node's Traefik shares with the other nodes, judged reading by reading. Immutable and pure. */
 public final class LocalRoutes {
 
-    private final HopSecret mark;
-    private final MissingRouteGracePeriod missed;
+    private final HopSecret secret;
+    private final MissingRouteGracePeriod grace;
     private final Optional<Judgement> last;
-    private final Optional<NodeRoutes> offers;
+    private final Optional<NodeRoutes> nodeRoutes;
 
     /** A reading, the rules by which it was judged, and the result. */
     private record Judgement(
-            TraefikPollResult reading,
+            TraefikPollResult poll,
             Configuration configured,
             Map<String, List<InetAddress>> resolved,
             RouterSharingRules.Judged judged) {
 
-        boolean isBy(Configuration otherFiles, Map<String, List<InetAddress>> otherResolved) {
-            return Objects.equals(configured, otherFiles) && resolved.equals(otherResolved);
+        boolean isBy(Configuration otherConfigured, Map<String, List<InetAddress>> otherResolved) {
+            return Objects.equals(configured, otherConfigured) && resolved.equals(otherResolved);
         }
 
         boolean isOfTheSameAs(TraefikPollResult other) {
-            return Objects.equals(reading.config(), other.config())
-                    && reading.edge().equals(other.edge());
+            return Objects.equals(poll.config(), other.config()) && poll.edge().equals(other.edge());
         }
     }
 
     private LocalRoutes(
-            HopSecret mark, MissingRouteGracePeriod missed, Optional<Judgement> last, Optional<NodeRoutes> offers) {
-        this.mark = mark;
-        this.missed = missed;
+            HopSecret secret,
+            MissingRouteGracePeriod grace,
+            Optional<Judgement> last,
+            Optional<NodeRoutes> nodeRoutes) {
+        this.secret = secret;
+        this.grace = grace;
         this.last = last;
-        this.offers = offers;
+        this.nodeRoutes = nodeRoutes;
     }
 
     /**
      * Starts with what an earlier process shared.
      *
-     * @param newMark the hop secret of this node's requests, if that process had none
+     * @param newSecret the hop secret of this node's requests, if that process had none
      */
-    public static LocalRoutes restored(Optional<NodeRoutes> known, HopSecret newMark) {
+    public static LocalRoutes restored(Optional<NodeRoutes> known, HopSecret newSecret) {
         return new LocalRoutes(
-                known.flatMap(NodeRoutes::mark).orElse(newMark), MissingRouteGracePeriod.NONE, Optional.empty(), known);
+                known.flatMap(NodeRoutes::secret).orElse(newSecret),
+                MissingRouteGracePeriod.NONE,
+                Optional.empty(),
+                known);
     }
 
     /**
@@ -83,106 +88,105 @@ public final class LocalRoutes {
             Configuration configured,
             Map<String, List<InetAddress>> resolved,
             NodeLinkReport links,
-            StoppedContainerClaimRetention stopped) {
-        return traefik.filter(reading -> isNew(reading, configured, resolved))
-                .map(reading -> judge(reading, configured, resolved, links, stopped))
+            StoppedContainerClaimRetention retention) {
+        return traefik.filter(poll -> isNew(poll, configured, resolved))
+                .map(poll -> judge(poll, configured, resolved, links, retention))
                 .orElse(this)
                 .with(links);
     }
 
-    private boolean isNew(
-            TraefikPollResult reading, Configuration configured, Map<String, List<InetAddress>> resolved) {
-        return last.filter(known -> known.reading().number() == reading.number() && known.isBy(configured, resolved))
+    private boolean isNew(TraefikPollResult poll, Configuration configured, Map<String, List<InetAddress>> resolved) {
+        return last.filter(known -> known.poll().number() == poll.number() && known.isBy(configured, resolved))
                 .isEmpty();
     }
 
     private LocalRoutes judge(
-            TraefikPollResult reading,
+            TraefikPollResult poll,
             Configuration configured,
             Map<String, List<InetAddress>> resolved,
             NodeLinkReport links,
-            StoppedContainerClaimRetention stopped) {
+            StoppedContainerClaimRetention retention) {
         NodeSettings settings = configured.settings();
         Registry registry = configured.registry();
-        TraefikConfig traefik = reading.config();
-        NodePublicEntryPoints edge =
-                NodePublicEntryPoints.find(reading.edge(), settings.traefik(), traefik.entryPoints());
+        TraefikConfig traefik = poll.config();
+        NodePublicEntryPoints entryPoints =
+                NodePublicEntryPoints.find(poll.edge(), settings.traefik(), traefik.entryPoints());
         RouterSharingRules rules = new RouterSharingRules(
                 registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
         RouterSharingRules.Judged judged = last.filter(
-                        known -> known.isBy(configured, resolved) && known.isOfTheSameAs(reading))
+                        known -> known.isBy(configured, resolved) && known.isOfTheSameAs(poll))
                 .map(Judgement::judged)
-                .orElseGet(() -> rules.judge(traefik, reading.version(), edge, stopped.now()));
+                .orElseGet(() -> rules.judge(traefik, poll.version(), entryPoints, retention.now()));
         Set<String> providers =
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
-        MissingRouteGracePeriod.Read seen = missed.after(routes(), judged.offered(), providers, stopped);
+        MissingRouteGracePeriod.Read seen = grace.after(routes(), judged.shared(), providers, retention);
         // A router that still exists and is no longer shared must get no request from another node.
         Set<String> local = judged.kept();
-        TraefikCapabilities facts =
-                TraefikCapabilitiesReader.of(settings, traefik, reading.version(), edge, rules, judged.wide());
+        TraefikCapabilities capabilities =
+                TraefikCapabilitiesReader.of(settings, traefik, poll.version(), entryPoints, rules, judged.wildcards());
         Optional<NodeRoutes> next = Optional.of(new NodeRoutes(
-                edge.url(),
-                edge.plainUrl(),
-                edge.names(),
+                entryPoints.url(),
+                entryPoints.plainUrl(),
+                entryPoints.names(),
                 seen.routes().stream()
                         .filter(route -> !local.contains(route.key()))
                         .toList(),
                 List.copyOf(judged.closed()),
-                judged.home().stream()
+                judged.localOnly().stream()
                         .flatMap(one -> one.forPeers().stream())
                         .filter(NodeRouteValidator::canBe)
                         .toList(),
-                reading.remedy().edge().readTimeout(),
-                Optional.of(facts.with(links).with(mark).with(judged.patterns()))));
+                poll.remedies().settings().readTimeout(),
+                Optional.of(capabilities.with(links).with(secret).with(judged.patterns()))));
         // Unchanged routes keep their object, so that later comparisons succeed by identity.
         return new LocalRoutes(
-                mark,
-                seen.missed(),
-                Optional.of(new Judgement(reading, configured, resolved, judged)),
-                next.equals(offers) ? offers : next);
+                secret,
+                seen.grace(),
+                Optional.of(new Judgement(poll, configured, resolved, judged)),
+                next.equals(nodeRoutes) ? nodeRoutes : next);
     }
 
     /**
      * Returns a copy with those of the hosts that containers ask for, stopped ones too, for which Traefik has no
      * router.
      */
-    public LocalRoutes besideContainers(List<ClaimedHost> asked) {
-        if (last.isEmpty() || offers.isEmpty()) {
+    public LocalRoutes besideContainers(List<ClaimedHost> requested) {
+        if (last.isEmpty() || nodeRoutes.isEmpty()) {
             return this;
         }
         RouterSharingRules.Judged judged = last.get().judged();
-        WildcardHostReport desired = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
-        return desired.equals(offers.get().patterns())
+        WildcardHostReport desired = requested.isEmpty() ? judged.patterns() : judged.patternsBeside(requested);
+        return desired.equals(nodeRoutes.get().patterns())
                 ? this
-                : new LocalRoutes(mark, missed, last, offers.map(routes -> routes.with(desired)));
+                : new LocalRoutes(secret, grace, last, nodeRoutes.map(routes -> routes.with(desired)));
     }
 
     /** Returns a copy with the same routes at their ranks. */
     public LocalRoutes ranked(List<NodeRoute> routes) {
         return routes.equals(routes())
                 ? this
-                : new LocalRoutes(mark, missed, last, offers.map(nodeRoutes -> nodeRoutes.withRoutes(routes)));
+                : new LocalRoutes(secret, grace, last, nodeRoutes.map(nodeRoutes -> nodeRoutes.withRoutes(routes)));
     }
 
     private LocalRoutes with(NodeLinkReport links) {
-        if (offers.map(NodeRoutes::links).orElse(links).equals(links)) {
+        if (nodeRoutes.map(NodeRoutes::links).orElse(links).equals(links)) {
             return this;
         }
-        return new LocalRoutes(mark, missed, last, offers.map(routes -> routes.with(links)));
+        return new LocalRoutes(secret, grace, last, nodeRoutes.map(routes -> routes.with(links)));
     }
 
     /** Returns the routes for the other nodes; empty if neither this process nor an earlier one has read Traefik. */
-    public Optional<NodeRoutes> offers() {
-        return offers;
+    public Optional<NodeRoutes> nodeRoutes() {
+        return nodeRoutes;
     }
 
     /** Returns the routes that this node has, and those that it has had lately. */
     public List<NodeRoute> routes() {
-        return offers.map(NodeRoutes::routes).orElse(List.of());
+        return nodeRoutes.map(NodeRoutes::routes).orElse(List.of());
     }
 
-    public MissingRouteGracePeriod missed() {
-        return missed;
+    public MissingRouteGracePeriod grace() {
+        return grace;
     }
 
     /** Returns true if this process has read Traefik. */
@@ -191,8 +195,8 @@ public final class LocalRoutes {
     }
 
     /** Returns the routers that are not shared. */
-    public List<LocalOnlyRouter> home() {
-        return last.map(known -> known.judged().home()).orElse(List.of());
+    public List<LocalOnlyRouter> localOnly() {
+        return last.map(known -> known.judged().localOnly()).orElse(List.of());
     }
 
     /** Returns the containers behind the routes, by the routes' keys. */

@@ -19,18 +19,18 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
  */
 public record RegistryLabelDrift(String name, SortedSet<NodeName> nodes, SortedSet<NodeName> labelled) {
     /** Returns all HTTP services of services.yaml, in the file's order. Pure. */
-    public static List<RegistryLabelDrift> of(Registry files, Map<NodeName, NodeRoutes> offersByNode) {
-        return files.services().values().stream()
+    public static List<RegistryLabelDrift> of(Registry registry, Map<NodeName, NodeRoutes> routesByNode) {
+        return registry.services().values().stream()
                 .filter(service -> service.section() == RegistrySection.HTTP)
-                .map(service -> of(service, offersByNode))
+                .map(service -> of(service, routesByNode))
                 .toList();
     }
 
-    private static RegistryLabelDrift of(Service service, Map<NodeName, NodeRoutes> offersByNode) {
+    private static RegistryLabelDrift of(Service service, Map<NodeName, NodeRoutes> routesByNode) {
         SortedSet<NodeName> nodes = new TreeSet<>();
         service.backends().forEach(backend -> nodes.add(backend.node()));
         SortedSet<NodeName> labelled = new TreeSet<>();
-        offersByNode.forEach((node, routes) -> {
+        routesByNode.forEach((node, routes) -> {
             if (routes.routes().stream()
                     .anyMatch(route -> route.gone().isEmpty()
                             && service.isCalled(route.host().text()))) {

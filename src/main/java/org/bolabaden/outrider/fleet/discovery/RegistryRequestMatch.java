@@ -11,21 +11,21 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 /** The service of services.yaml that claims a request, and whether a label gets the request first. Pure. */
 record RegistryRequestMatch(Service service, String host) {
 
-    static Optional<RegistryRequestMatch> of(Registry files, RouteLookupRequest request) {
-        return HostPathRoute.find(files.services().values(), request.host() + request.path())
+    static Optional<RegistryRequestMatch> of(Registry registry, RouteLookupRequest request) {
+        return HostPathRoute.find(registry.services().values(), request.host() + request.path())
                 .map(service -> new RegistryRequestMatch(service, request.host()));
     }
 
     /**
      * Returns true if that router gets the request instead of this service of services.yaml. This mirrors the
-     * priorities that Outrider writes for Traefik: protected services first, then the user's routers, then host patterns
-     * and catch-alls.
+     * priorities that Outrider writes for Traefik: protected services first, then the user's routers, then host
+     * patterns and catch-alls.
      */
     boolean losesTo(Candidate router) {
-        boolean guarded = service.site().isGuarded()
+        boolean isProtected = service.site().isProtected()
                 || service.middlewares().filter(names -> !names.isEmpty()).isPresent();
         boolean hasPaths = !service.site().reach().paths().isEmpty();
-        if ((guarded && hasPaths) || router.priority() <= RouterPriorityArithmetic.PATTERNS) {
+        if ((isProtected && hasPaths) || router.priority() <= RouterPriorityArithmetic.PATTERNS) {
             return false;
         }
         if (service.hosts().stream().noneMatch(name -> !name.isWild() && name.takes(host))) {
@@ -34,6 +34,6 @@ record RegistryRequestMatch(Service service, String host) {
         if (router.rule().reachOfAnyHost() != RuleHostCoverage.NOTHING) {
             return router.priority() > ("Host(`" + host + "`)").length();
         }
-        return router.login() || router.rule().reach(host) != RuleHostCoverage.ALL || !(guarded || hasPaths);
+        return router.login() || router.rule().reach(host) != RuleHostCoverage.ALL || !(isProtected || hasPaths);
     }
 }

@@ -10,7 +10,7 @@ public sealed interface RequestDestination {
     /**
      * The request goes to a Traefik router that leads to none of Outrider's services.
      *
-     * @param told which router that is and why, worded to follow the request in a sentence for the user
+     * @param description which router that is and why, worded to follow the request in a sentence for the user
      */
-    record OtherRouter(String told) implements RequestDestination {}
+    record OtherRouter(String description) implements RequestDestination {}
 }

@@ -24,10 +24,10 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
  * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule
  * takes it. Pure.
  *
- * @param home this node's routers that are not shared
+ * @param localOnly this node's routers that are not shared
  */
 record RequestRouterMatcher(
-        ConfigWithDiscoveredServices discovered, List<LocalOnlyRouter> home, RouteLookupRequest request) {
+        ConfigWithDiscoveredServices discovered, List<LocalOnlyRouter> localOnly, RouteLookupRequest request) {
     /**
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */
@@ -37,28 +37,29 @@ record RequestRouterMatcher(
     /**
      * A router that may get the request, with the priority that it would have if all containers ran behind one Traefik.
      */
-    record Candidate(Rule rule, int priority, CompetingRouter.Kind kind, boolean login, RequestDestination taker) {}
+    record Candidate(
+            Rule rule, int priority, CompetingRouter.Kind kind, boolean login, RequestDestination destination) {}
 
     /**
      * Returns the service or router that gets the request; empty if no router takes it. A router that takes it only
      * from some addresses is named if no other takes it from all.
      */
-    Optional<RequestDestination> taker() {
-        Optional<Candidate> first = Stream.of(Rule.Answer.YES, Rule.Answer.PERHAPS)
-                .flatMap(desired -> request.schemes().stream()
+    Optional<RequestDestination> destination() {
+        Optional<Candidate> first = Stream.of(Rule.Match.YES, Rule.Match.PERHAPS)
+                .flatMap(expected -> request.schemes().stream()
                         .flatMap(scheme -> candidates(scheme)
-                                .filter(one -> request.by(one.rule()) == desired)
+                                .filter(one -> request.by(one.rule()) == expected)
                                 .sorted(ORDER)))
                 .findFirst();
         return RegistryRequestMatch.of(discovered.configured().registry(), request)
                 .filter(written -> first.filter(written::losesTo).isEmpty())
                 .<RequestDestination>map(
                         written -> new OfService(written.service().name()))
-                .or(() -> first.map(Candidate::taker));
+                .or(() -> first.map(Candidate::destination));
     }
 
     private Stream<Candidate> candidates(EntryPointScheme scheme) {
-        return Stream.of(ownLabels(scheme), ofOtherNodes(scheme), refused(scheme), atHome(scheme), wide(scheme))
+        return Stream.of(ownLabels(scheme), ofOtherNodes(scheme), refused(scheme), localOnly(scheme), wide(scheme))
                 .flatMap(Function.identity());
     }
 
@@ -73,17 +74,17 @@ record RequestRouterMatcher(
                                 router.priority(),
                                 CompetingRouter.Kind.LABEL,
                                 label.login(),
-                                takerOf(label))));
+                                destinationOf(label))));
     }
 
-    private RequestDestination takerOf(NodeRoute label) {
+    private RequestDestination destinationOf(NodeRoute label) {
         // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
         return shared().filter(
                         route -> Stream.ofNullable(route.asCopy(self()).owners().get(self()))
                                 .anyMatch(own -> own.key().equals(label.key())))
                 .<RequestDestination>map(route -> new OfService(route.name()))
                 .findFirst()
-                .orElseGet(() -> yours(
+                .orElseGet(() -> usersRouter(
                         label.router(),
                         Rule.asWritten(label.rule()),
                         "which serves only clients that connect" + " to this node"));
@@ -108,10 +109,10 @@ record RequestRouterMatcher(
     private boolean isExcepted(FleetWideRoute route, EntryPointScheme scheme) {
         return route.route().host().isPattern()
                 && discovered.shared().registry().service(route.name()).flatMap(Service::route).stream()
-                        .flatMap(served -> served.variants().stream())
+                        .flatMap(served -> served.routers().stream())
                         .filter(router -> router.scheme() == scheme)
                         .flatMap(router -> router.except().stream())
-                        .anyMatch(rule -> request.by(Rule.asWritten(rule)) == Rule.Answer.YES);
+                        .anyMatch(rule -> request.by(Rule.asWritten(rule)) == Rule.Match.YES);
     }
 
     private Stream<Candidate> refused(EntryPointScheme scheme) {
@@ -137,8 +138,8 @@ record RequestRouterMatcher(
                         + " node to see why");
     }
 
-    private Stream<Candidate> atHome(EntryPointScheme scheme) {
-        return home.stream()
+    private Stream<Candidate> localOnly(EntryPointScheme scheme) {
+        return localOnly.stream()
                 .flatMap(router -> router.forPeers().stream()
                         .filter(part -> part.host().covers(request.host())
                                 && part.schemes().contains(scheme))
@@ -149,13 +150,13 @@ record RequestRouterMatcher(
                                     part.priority(),
                                     rule.takesUnnamedHosts() ? CompetingRouter.Kind.WIDE : CompetingRouter.Kind.HOME,
                                     false,
-                                    yours(router.router(), rule, "which is local only: " + router.reason()));
+                                    usersRouter(router.router(), rule, "which is local only: " + router.reason()));
                         }));
     }
 
     private Stream<Candidate> wide(EntryPointScheme scheme) {
-        return own().flatMap(NodeRoutes::facts).stream()
-                .flatMap(facts -> facts.wide().stream())
+        return own().flatMap(NodeRoutes::capabilities).stream()
+                .flatMap(capabilities -> capabilities.wildcards().stream())
                 .filter(router -> router.scheme() == scheme)
                 .flatMap(router -> router.rule().stream()
                         .map(rule -> new Candidate(
@@ -163,10 +164,10 @@ record RequestRouterMatcher(
                                 router.priority(),
                                 CompetingRouter.Kind.WIDE,
                                 false,
-                                yours(router.router(), rule, "which is a catch-all or a host pattern"))));
+                                usersRouter(router.router(), rule, "which is a catch-all or a host pattern"))));
     }
 
-    private static RequestDestination yours(String router, Rule rule, String why) {
+    private static RequestDestination usersRouter(String router, Rule rule, String why) {
         return new OtherRouter(
                 "goes to your router '" + router + "' by " + TraefikRuleRedactor.of(rule.text()) + ", " + why);
     }
@@ -177,7 +178,7 @@ record RequestRouterMatcher(
     }
 
     private Optional<NodeRoutes> own() {
-        return Optional.ofNullable(discovered.input().offers().get(self()));
+        return Optional.ofNullable(discovered.input().routesByNode().get(self()));
     }
 
     private NodeName self() {

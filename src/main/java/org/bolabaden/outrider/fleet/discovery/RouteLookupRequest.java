@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 
 /**
  * A request that an operator asks about. It is taken for a GET without any of the headers that rules ask for. Pure.
@@ -32,36 +32,36 @@ record RouteLookupRequest(List<EntryPointScheme> schemes, String host, String pa
     }
 
     /** Returns whether the rule takes this request. A condition on the client's address gives {@code PERHAPS}. */
-    Answer by(Rule rule) {
+    Match by(Rule rule) {
         return switch (rule) {
             case Rule.All all ->
                 all.parts().stream()
                         .map(this::by)
                         .min(Comparator.naturalOrder())
-                        .orElse(Answer.YES);
+                        .orElse(Match.YES);
             case Rule.Any any ->
                 any.parts().stream()
                         .map(this::by)
                         .max(Comparator.naturalOrder())
-                        .orElse(Answer.NO);
+                        .orElse(Match.NO);
             case Rule.Not not ->
                 switch (by(not.part())) {
-                    case YES -> Answer.NO;
-                    case NO -> Answer.YES;
-                    case PERHAPS -> Answer.PERHAPS;
+                    case YES -> Match.NO;
+                    case NO -> Match.YES;
+                    case PERHAPS -> Match.PERHAPS;
                 };
             case Rule.Matcher matcher ->
                 switch (matcher.name()) {
                     case "method" -> of(matcher.argument().equalsIgnoreCase("GET"));
-                    case "header", "headerregexp" -> Answer.NO;
+                    case "header", "headerregexp" -> Match.NO;
                     case "query" -> of(query.contains(String.join("=", matcher.arguments())));
-                    case "queryregexp" -> query.isEmpty() ? Answer.NO : Answer.PERHAPS;
-                    default -> matcher.answer(host, path);
+                    case "queryregexp" -> query.isEmpty() ? Match.NO : Match.PERHAPS;
+                    default -> matcher.match(host, path);
                 };
         };
     }
 
-    private static Answer of(boolean taken) {
-        return taken ? Answer.YES : Answer.NO;
+    private static Match of(boolean taken) {
+        return taken ? Match.YES : Match.NO;
     }
 }

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
 /** Finds the shared hosts that do not have one set of TLS options at all nodes. Pure. */
-record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> offers, Instant now) {
+record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> routesByNode, Instant now) {
 
     private record Use(String host, NodeName node, String options) {}
 
     Stream<Cause> all() {
-        List<Use> uses = new TreeMap<>(offers)
+        List<Use> uses = new TreeMap<>(routesByNode)
                 .entrySet().stream()
                         .flatMap(node -> uses(node.getKey(), node.getValue()))
                         .toList();
@@ -33,7 +33,7 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
                 .filter(use -> !use.options.equals(TlsOptions.DEFAULT))
                 .map(Use::host)
                 .collect(Collectors.toSet());
-        offers.values().forEach(node -> withOptions.addAll(node.closed()));
+        routesByNode.values().forEach(node -> withOptions.addAll(node.closed()));
         return Stream.of(
                         grouped(uses.stream().filter(use -> withOptions.contains(use.host)), Use::host)
                                 .flatMap(host -> differing(host).stream()),
@@ -48,21 +48,21 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
      * through.
      */
     private Stream<Cause> underWildcards() {
-        NodeRoutes own = offers.get(self);
+        NodeRoutes own = routesByNode.get(self);
         if (own == null) {
             return Stream.empty();
         }
-        return offers.values().stream()
-                .flatMap(node -> node.passed().claims().stream())
+        return routesByNode.values().stream()
+                .flatMap(node -> node.passthrough().claims().stream())
                 .filter(route -> route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
-                        && route.standing() != PassthroughRoute.Standing.OWN
+                        && route.state() != PassthroughRoute.State.OWN
                         && route.name().port() == PassthroughName.CLIENTS)
                 .map(route -> route.name().host())
                 .filter(host -> !own.closed().contains(host))
                 .distinct()
                 .sorted()
-                .flatMap(host -> own.facts().stream()
-                        .flatMap(facts -> facts.wide().stream())
+                .flatMap(host -> own.capabilities().stream()
+                        .flatMap(capabilities -> capabilities.wildcards().stream())
                         .filter(router -> router.endsTlsByWildcard(host))
                         .limit(1)
                         .map(router -> underWildcard(host, router)));
@@ -96,7 +96,7 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
         String host = shared.getFirst().host;
         List<Use> all = Stream.concat(
                         shared.stream(),
-                        offers.entrySet().stream()
+                        routesByNode.entrySet().stream()
                                 .filter(node -> node.getValue().closed().contains(host))
                                 .map(Map.Entry::getKey)
                                 .sorted()
@@ -118,9 +118,9 @@ record TlsOptionsMismatchDiagnostics(NodeName self, Map<NodeName, NodeRoutes> of
 
     private boolean isMissingHere(Use use) {
         return !use.options.equals(TlsOptions.DEFAULT)
-                && Optional.ofNullable(offers.get(self))
-                        .flatMap(NodeRoutes::facts)
-                        .filter(own -> !own.tlsOptions().contains(use.options))
+                && Optional.ofNullable(routesByNode.get(self))
+                        .flatMap(NodeRoutes::capabilities)
+                        .filter(capabilities -> !capabilities.tlsOptions().contains(use.options))
                         .isPresent();
     }
 

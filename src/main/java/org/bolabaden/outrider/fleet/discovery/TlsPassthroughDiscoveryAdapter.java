@@ -47,7 +47,7 @@ public final class TlsPassthroughDiscoveryAdapter {
      *
      * @param resolved the addresses of the nodes that are given by name
      */
-    public static PassthroughRouteClassifier own(
+    public static PassthroughRouteClassifier classifier(
             TraefikPollResult traefik, Configuration configured, Map<String, List<InetAddress>> resolved) {
         Registry registry = configured.registry();
         NodeSettings settings = configured.settings();
@@ -64,29 +64,29 @@ public final class TlsPassthroughDiscoveryAdapter {
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
-    public static PassthroughPeers fleet(
-            Configuration configured, HopChoices hops, UnavailablePassthroughCopies outages) {
-        Set<String> claimed = hops.offers().values().stream()
+    public static PassthroughPeers peers(
+            Configuration configured, HopChoices hops, UnavailablePassthroughCopies unavailable) {
+        Set<String> claimed = hops.routesByNode().values().stream()
                 .flatMap(TlsPassthroughDiscoveryAdapter::claimedHosts)
                 .collect(Collectors.toSet());
         Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
-        hops.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, hops.known())));
+        hops.routesByNode().forEach((node, nodeRoutes) -> peers.put(node, peer(nodeRoutes, claimed, hops.probes())));
         OneAtATimeRelays relays = relayPort(configured.settings(), hops)
                 .map(port -> OneAtATimeRelays.of(
-                        outages.holders(),
+                        unavailable.holders(),
                         hops.self(),
                         peers,
                         port,
-                        !hops.known().through().isEmpty()))
+                        !hops.probes().through().isEmpty()))
                 .orElse(OneAtATimeRelays.NONE);
         peers.remove(hops.self());
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(configured.registry(), AbsentNodes.ALL_ALIVE);
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(configured.registry(), AbsentNodes.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
-        hops.offers()
-                .forEach((node, nodeOffers) -> refused.put(
+        hops.routesByNode()
+                .forEach((node, nodeRoutes) -> refused.put(
                         node,
-                        claimedHosts(nodeOffers)
-                                .filter(host -> owners.whyNot(host, node).isPresent())
+                        claimedHosts(nodeRoutes)
+                                .filter(host -> rules.whyNot(host, node).isPresent())
                                 .collect(Collectors.toSet())));
         return new PassthroughPeers(
                         hops.self(),
@@ -94,7 +94,7 @@ public final class TlsPassthroughDiscoveryAdapter {
                         peers,
                         refused,
                         hops.nodes().ofAll(),
-                        outages)
+                        unavailable)
                 .with(relays);
     }
 
@@ -108,31 +108,35 @@ public final class TlsPassthroughDiscoveryAdapter {
                 .map(Endpoint::port);
     }
 
-    private static Stream<String> claimedHosts(NodeRoutes nodeOffers) {
-        return nodeOffers.passed().claims().stream().map(route -> route.name().host());
+    private static Stream<String> claimedHosts(NodeRoutes nodeRoutes) {
+        return nodeRoutes.passthrough().claims().stream()
+                .map(route -> route.name().host());
     }
 
-    private static PassthroughPeers.Peer peer(NodeRoutes nodeOffers, Set<String> claimed, HopProbeSnapshot known) {
-        Endpoint edge = Endpoint.of(nodeOffers.edge());
+    private static PassthroughPeers.Peer peer(NodeRoutes nodeRoutes, Set<String> claimed, HopProbeSnapshot snapshot) {
+        Endpoint edge = Endpoint.of(nodeRoutes.edge());
         return new PassthroughPeers.Peer(
-                NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()
+                NodeAddresses.addresses(Stream.of(edge.host()), snapshot.resolved()).stream()
                         .findFirst()
                         .map(address -> new Endpoint(HostResolver.text(address), edge.port())),
-                nodeOffers.passed(),
-                httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
-                nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
-                nodeOffers.facts().filter(TraefikCapabilities::quiet).isPresent());
+                nodeRoutes.passthrough(),
+                httpsHosts(nodeRoutes).filter(claimed::contains).collect(Collectors.toSet()),
+                nodeRoutes
+                        .capabilities()
+                        .map(capabilities -> capabilities.entryPoints().toString())
+                        .orElse(""),
+                nodeRoutes.capabilities().filter(TraefikCapabilities::quiet).isPresent());
     }
 
     /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it local. */
-    private static Stream<String> httpsHosts(NodeRoutes nodeOffers) {
+    private static Stream<String> httpsHosts(NodeRoutes nodeRoutes) {
         return Stream.concat(
-                        nodeOffers.routes().stream()
+                        nodeRoutes.routes().stream()
                                 .filter(TcpRouterHosts::servesHttps)
                                 .map(NodeRoute::host),
-                        nodeOffers.home().stream()
+                        nodeRoutes.localOnly().stream()
                                 .filter(TcpRouterHosts::servesHttps)
-                                .map(NodeRoutes.HomeRouter::host))
+                                .map(NodeRoutes.UnsharedRouter::host))
                 .map(ClaimedHost::text);
     }
 
@@ -140,10 +144,10 @@ public final class TlsPassthroughDiscoveryAdapter {
      * Returns the routers that no other node serves: the HTTP routers of the list that are not passed through, and the
      * TCP and UDP routers that are not.
      */
-    public static List<LocalOnlyRouter> home(List<LocalOnlyRouter> byHttp, PassthroughRouting through) {
+    public static List<LocalOnlyRouter> localOnly(List<LocalOnlyRouter> byHttp, PassthroughRouting passthrough) {
         return Stream.concat(
-                        byHttp.stream().filter(one -> !through.hasJudged(one.router()) || isPlain(one)),
-                        through.kept().stream()
+                        byHttp.stream().filter(one -> !passthrough.hasJudged(one.router()) || isPlain(one)),
+                        passthrough.kept().stream()
                                 .map(one -> new LocalOnlyRouter(
                                         one.router(), one.rule(), one.reason(), List.of(), List.of())))
                 .toList();

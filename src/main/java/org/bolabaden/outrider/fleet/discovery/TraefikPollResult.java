@@ -26,7 +26,7 @@ public record TraefikPollResult(
         TraefikConfig config,
         Optional<TraefikVersion> version,
         URI edge,
-        TraefikHopRemedies remedy,
+        TraefikHopRemedies remedies,
         List<UserDynamicFile> files) {
 
     /**
@@ -45,15 +45,15 @@ public record TraefikPollResult(
         TraefikEntryPointNames names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
                 .names();
         HopSensitiveSettings found = HopSensitiveSettings.read(config, names);
-        TraefikHopRemedies remedy = new TraefikHopRemedies(
+        TraefikHopRemedies remedies = new TraefikHopRemedies(
                 found,
                 !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
                 names.certified() || settings.traefik().certificateResolver().isPresent());
-        return new TraefikPollResult(number, config, version, edge, remedy, List.of());
+        return new TraefikPollResult(number, config, version, edge, remedies, List.of());
     }
 
     /** Returns the reading with the user's files. */
     public TraefikPollResult with(List<UserDynamicFile> read) {
-        return new TraefikPollResult(number, config, version, edge, remedy, read);
+        return new TraefikPollResult(number, config, version, edge, remedies, read);
     }
 }

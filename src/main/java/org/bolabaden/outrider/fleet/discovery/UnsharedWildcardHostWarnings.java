@@ -16,18 +16,18 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Tells of the patterns of hosts that only some nodes serve, because services.yaml does not name them. Pure. */
-record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> offers, DiscoveryRules rules) {
+record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> routesByNode, DiscoveryRules rules) {
 
     /** Returns a note for each. It is no fault: the pattern may be meant for its own node. */
     Stream<Cause> notes(Instant now) {
         Map<ClaimedHost, List<String>> nodes = new TreeMap<>();
-        new TreeMap<>(offers)
+        new TreeMap<>(routesByNode)
                 .forEach((node, routes) -> routes.patterns()
                         .unlisted()
                         .forEach(pattern -> nodes.computeIfAbsent(pattern, _ -> new ArrayList<>())
                                 .add(node.value())));
         return nodes.entrySet().stream()
-                .filter(one -> one.getValue().size() < offers.size() && !rules.hasEntry(one.getKey()))
+                .filter(one -> one.getValue().size() < routesByNode.size() && !rules.hasEntry(one.getKey()))
                 .map(one -> note(one.getKey(), String.join(", ", one.getValue()), now));
     }
 

@@ -27,8 +27,8 @@ public record ContainerActivity(
      * Returns the name of the vanished container that had this router for the host, or this
      * {@link PublishedPortService#key}.
      */
-    public Optional<String> vanishedContainer(String asker, String host) {
-        return Stream.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""))
+    public Optional<String> vanishedContainer(String requester, String host) {
+        return Stream.of(requester, OutriderLabels.request(requester, host), OutriderLabels.request(requester, ""))
                 .flatMap(request -> Stream.ofNullable(vanished.get(request)))
                 .findFirst();
     }

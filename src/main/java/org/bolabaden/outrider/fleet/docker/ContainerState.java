@@ -8,9 +8,9 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /**
  * What Docker says of one container. Pure.
  *
- * @param words a sentence for the operator. It has no age in it, so it changes only with the state
+ * @param description a sentence for the operator. It has no age in it, so it changes only with the state
  */
-public record ContainerState(Kind kind, String container, String words) {
+public record ContainerState(Kind kind, String container, String description) {
 
     /** How the words end for a container that a clean-up has removed. */
     public static final String PRUNED = " was removed by a prune";
@@ -38,10 +38,11 @@ public record ContainerState(Kind kind, String container, String words) {
     }
 
     /**
-     * Returns true if these {@link #words} are those of a container that has never run. The peers get only the words.
+     * Returns true if these {@link #description} are those of a container that has never run. The peers get only the
+     * words.
      */
-    public static boolean saysNeverStarted(String words) {
-        return words.contains(NEVER_STARTED);
+    public static boolean isNeverStarted(String description) {
+        return description.contains(NEVER_STARTED);
     }
 
     /** Returns true if Docker would list the container without {@code --all}. */
@@ -87,12 +88,12 @@ public record ContainerState(Kind kind, String container, String words) {
         if (isRunning(listed)) {
             return ofRunning(listed, name, says);
         }
-        String words = says + (state.equals("created") ? NEVER_STARTED : " exited") + end;
+        String description = says + (state.equals("created") ? NEVER_STARTED : " exited") + end;
         if (memory || !error.isEmpty() || !(stopped || STOPPED_CODES.contains(code))) {
-            return new ContainerState(Kind.CRASHED, name, words);
+            return new ContainerState(Kind.CRASHED, name, description);
         }
         boolean onDemand = container.label("sablier.enable").orElse("").equalsIgnoreCase("true");
-        return new ContainerState(onDemand ? Kind.SLEEPS : Kind.STOPPED, name, words);
+        return new ContainerState(onDemand ? Kind.SLEEPS : Kind.STOPPED, name, description);
     }
 
     private static ContainerState ofRunning(JsonNode listed, String name, String says) {

@@ -25,16 +25,16 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  * no container is found here was removed. Immutable and pure.
  *
  * @param byRequest by the texts of {@link OutriderLabels#requests}
- * @param askers the same containers, each with its Compose project
+ * @param requesters the same containers, each with its Compose project
  * @param ofOneOffs the requests of the one-off containers, which have no state here
  * @param changes the containers that are coming or going
  */
 public record ContainerStates(
         Map<String, ContainerState> byRequest,
-        List<Asker> askers,
+        List<Requester> requesters,
         Set<String> ofOneOffs,
         List<ContainerInTransition> changes,
-        ContainerActivity news) {
+        ContainerActivity activity) {
 
     /**
      * One container, and what its labels ask for.
@@ -42,18 +42,18 @@ public record ContainerStates(
      * @param singleRules the rules of its routers, if it says {@code single}. Of two routers with one rule a node
      *     shares only one
      */
-    public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
+    public record Requester(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
 
         /** Parsing the labels costs more than the rest of a listing, so a container's last result is used again. */
-        static Asker of(Container container, ContainerState state, KeyedMemoizer<String, Asker> last) {
-            Asker known = last.of(container.place(), container, () -> of(container, state));
-            return new Asker(known.project(), known.requests(), known.singleRules(), state);
+        static Requester of(Container container, ContainerState state, KeyedMemoizer<String, Requester> last) {
+            Requester known = last.of(container.place(), container, () -> of(container, state));
+            return new Requester(known.project(), known.requests(), known.singleRules(), state);
         }
 
-        static Asker of(Container container, ContainerState state) {
+        static Requester of(Container container, ContainerState state) {
             Stream<LabelDeclaredRouter> routers =
                     OutriderLabels.copies(container).isSingle() ? LabelDeclaredRouter.of(container) : Stream.empty();
-            return new Asker(
+            return new Requester(
                     container.project(),
                     OutriderLabels.requests(container).collect(Collectors.toSet()),
                     routers.map(LabelDeclaredRouter::rule)
@@ -81,12 +81,12 @@ public record ContainerStates(
             JsonNode list,
             Function<JsonNode, JsonNode> details,
             Predicate<String> stopped,
-            KeyedMemoizer<String, Asker> last) {
+            KeyedMemoizer<String, Requester> last) {
         last.begin(List.of());
         Map<String, ContainerState> states = new HashMap<>();
         BinaryOperator<ContainerState> deciding = BinaryOperator.minBy(Comparator.comparing(ContainerState::kind));
         Set<String> ofOneOffs = new HashSet<>();
-        List<Asker> askers = new ArrayList<>();
+        List<Requester> requesters = new ArrayList<>();
         for (JsonNode listed : list) {
             Container container = ContainerListParser.container(listed);
             if (container.isOneOff()) {
@@ -94,26 +94,26 @@ public record ContainerStates(
             } else if (!listed.path("State").asText().equals("removing")) {
                 ContainerState state =
                         ContainerState.of(listed, container, details.apply(listed), stopped.test(container.place()));
-                askers.add(Asker.of(container, state, last));
-                askers.getLast().requests().forEach(request -> states.merge(request, state, deciding));
+                requesters.add(Requester.of(container, state, last));
+                requesters.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerActivity.NONE);
+        return new ContainerStates(states, requesters, ofOneOffs, List.of(), ContainerActivity.NONE);
     }
 
     ContainerStates with(List<ContainerInTransition> present) {
-        return new ContainerStates(byRequest, askers, ofOneOffs, present, news);
+        return new ContainerStates(byRequest, requesters, ofOneOffs, present, activity);
     }
 
     ContainerStates with(ContainerActivity present) {
-        return new ContainerStates(byRequest, askers, ofOneOffs, changes, present);
+        return new ContainerStates(byRequest, requesters, ofOneOffs, changes, present);
     }
 
     /** Returns these states as if Docker still listed the crashed containers that it has removed. */
     public ContainerStates withRemovedCrashes() {
-        Map<String, ContainerState> all = new HashMap<>(news.removedCrashes());
+        Map<String, ContainerState> all = new HashMap<>(activity.removedCrashes());
         all.putAll(byRequest);
-        return new ContainerStates(all, askers, ofOneOffs, changes, news);
+        return new ContainerStates(all, requesters, ofOneOffs, changes, activity);
     }
 
     /** Returns true if only one-off containers give this router that host. */
@@ -127,15 +127,15 @@ public record ContainerStates(
         if (place.isPort()) {
             return ofRequest(requests(place, application).getFirst());
         }
-        return askersFor(place, application)
+        return requestersFor(place, application)
                 .filter(one -> application.project().map(one.project()::equals).orElse(true))
-                .map(Asker::state)
+                .map(Requester::state)
                 .min(Comparator.comparing(ContainerState::kind));
     }
 
     /** Returns the application once for each Compose project in which a container runs that asks for the host name. */
     public List<ApplicationId> running(ClaimedPlace place, ApplicationId application) {
-        return askersFor(place, application)
+        return requestersFor(place, application)
                 .filter(one -> one.state().kind() == ContainerState.Kind.RUNS
                         || one.state().kind() == ContainerState.Kind.UNREADY)
                 .map(one -> new ApplicationId(application.name(), Optional.of(one.project())))
@@ -148,7 +148,7 @@ public record ContainerStates(
      */
     public boolean isRemoved(ClaimedPlace place, ApplicationId application) {
         return of(place, application).isEmpty()
-                && requests(place, application).stream().noneMatch(news.removedCrashes()::containsKey);
+                && requests(place, application).stream().noneMatch(activity.removedCrashes()::containsKey);
     }
 
     private static List<String> requests(ClaimedPlace place, ApplicationId application) {
@@ -160,16 +160,17 @@ public record ContainerStates(
         };
     }
 
-    private Stream<Asker> askersFor(ClaimedPlace place, ApplicationId application) {
+    private Stream<Requester> requestersFor(ClaimedPlace place, ApplicationId application) {
         List<String> requests = requests(place, application);
-        List<Asker> named = askers.stream()
+        List<Requester> named = requesters.stream()
                 .filter(one -> !Collections.disjoint(one.requests(), requests))
                 .toList();
         List<String> rules = named.stream()
                 .flatMap(one -> one.singleRules().stream())
                 .filter(rule -> rule.contains("`" + place.host() + "`"))
                 .toList();
-        return askers.stream().filter(one -> named.contains(one) || !Collections.disjoint(one.singleRules(), rules));
+        return requesters.stream()
+                .filter(one -> named.contains(one) || !Collections.disjoint(one.singleRules(), rules));
     }
 
     /** Returns the state of the container whose labels give this router, such as {@code shop@docker}, that host. */

@@ -30,7 +30,7 @@ final class ContainerTransitionTracker {
     /** How long Docker's list may lag behind its events. */
     private static final Duration LAG = Duration.ofSeconds(5);
 
-    private final Map<String, ContainerInTransition> changes = new TreeMap<>();
+    private final Map<String, ContainerInTransition> transitions = new TreeMap<>();
     private final Map<String, Exit> unlistedExits = new HashMap<>();
     private final Set<String> stoppedOnPurpose = new HashSet<>();
     private Map<String, Running> running = new HashMap<>();
@@ -55,7 +55,7 @@ final class ContainerTransitionTracker {
             return container.health() == Container.Health.READY;
         }
 
-        ContainerInTransition change(Kind kind, Instant now) {
+        ContainerInTransition transition(Kind kind, Instant now) {
             boolean hidden = container.label("traefik.enable").orElse("").equalsIgnoreCase("false");
             Set<String> services = container.labels().keySet().stream()
                     .map(label -> SERVICE.matcher(label.toLowerCase(Locale.ROOT)))
@@ -74,7 +74,8 @@ final class ContainerTransitionTracker {
     /** Records that the container has got its signal to stop. */
     void signalled(String name, Instant now) {
         stoppedOnPurpose.add(name);
-        Optional.ofNullable(running.get(name)).ifPresent(one -> changes.put(name, one.change(Kind.STOPPING, now)));
+        Optional.ofNullable(running.get(name))
+                .ifPresent(one -> transitions.put(name, one.transition(Kind.STOPPING, now)));
     }
 
     /** Records the container's end. Returns true if the last list has it as running. */
@@ -91,7 +92,7 @@ final class ContainerTransitionTracker {
         unlistedExits.remove(name);
         stoppedOnPurpose.remove(name);
         if (is(name, Kind.STOPPING)) {
-            changes.remove(name);
+            transitions.remove(name);
             running.remove(name);
         }
         return !running.containsKey(name);
@@ -102,11 +103,11 @@ final class ContainerTransitionTracker {
      * container as running.
      */
     void correct(JsonNode list, Instant now) {
-        Map<String, Exit> told = Map.copyOf(unlistedExits);
+        Map<String, Exit> reported = Map.copyOf(unlistedExits);
         unlistedExits.clear();
         for (JsonNode listed : list) {
             String name = ContainerListParser.name(listed);
-            Exit exit = told.get(name);
+            Exit exit = reported.get(name);
             if (exit != null
                     && now.isBefore(exit.at().plus(LAG))
                     && exit.id().equals(listed.path("Id").asText())
@@ -129,7 +130,7 @@ final class ContainerTransitionTracker {
                 .forEach(one -> running.put(ContainerListParser.name(one), Running.of(one)));
         stoppedOnPurpose.retainAll(
                 list.valueStream().map(ContainerListParser::name).collect(Collectors.toSet()));
-        List.copyOf(changes.keySet()).forEach(name -> update(name, now));
+        List.copyOf(transitions.keySet()).forEach(name -> update(name, now));
         running.forEach((name, one) -> {
             Running was = before.get(name);
             boolean known = was != null && was.id().equals(one.id()) && (was.isReady() || is(name, Kind.STOPPING));
@@ -146,34 +147,35 @@ final class ContainerTransitionTracker {
             stoppedOnPurpose.remove(name);
         }
         boolean ready = one != null && one.isReady();
-        changes.computeIfPresent(name, (_, change) -> switch (change.kind()) {
-            case STOPPING -> one == null ? change.then(Kind.ENDED, now) : change;
-            case ONE_OFF -> ready ? change : change.then(Kind.ENDED, now);
-            case STARTED -> ready ? change : null;
-            case ENDED -> change;
+        transitions.computeIfPresent(name, (_, transition) -> switch (transition.kind()) {
+            case STOPPING -> one == null ? transition.then(Kind.ENDED, now) : transition;
+            case ONE_OFF -> ready ? transition : transition.then(Kind.ENDED, now);
+            case STARTED -> ready ? transition : null;
+            case ENDED -> transition;
         });
-        changes.computeIfPresent(name, (_, change) -> change.isOver(now) ? null : change);
+        transitions.computeIfPresent(name, (_, transition) -> transition.isOver(now) ? null : transition);
     }
 
     private void begin(String name, Running one, Instant now) {
         // Docker gives a free address to the next container.
-        changes.values()
+        transitions
+                .values()
                 .removeIf(old -> old.kind() == Kind.ENDED && !Collections.disjoint(old.addresses(), one.addresses()));
         if (one.container().isOneOff()) {
-            changes.put(name, one.change(Kind.ONE_OFF, now));
+            transitions.put(name, one.transition(Kind.ONE_OFF, now));
         } else if (listedBefore) {
-            changes.put(name, one.change(Kind.STARTED, now));
+            transitions.put(name, one.transition(Kind.STARTED, now));
         }
     }
 
     private boolean is(String name, Kind kind) {
-        ContainerInTransition change = changes.get(name);
-        return change != null && change.kind() == kind;
+        ContainerInTransition transition = transitions.get(name);
+        return transition != null && transition.kind() == kind;
     }
 
     boolean isStopping(String name, Instant now) {
-        ContainerInTransition change = changes.get(name);
-        return change != null && change.kind() == Kind.STOPPING && !change.isOver(now);
+        ContainerInTransition transition = transitions.get(name);
+        return transition != null && transition.kind() == Kind.STOPPING && !transition.isOver(now);
     }
 
     /**
@@ -184,6 +186,6 @@ final class ContainerTransitionTracker {
     }
 
     List<ContainerInTransition> all() {
-        return List.copyOf(changes.values());
+        return List.copyOf(transitions.values());
     }
 }

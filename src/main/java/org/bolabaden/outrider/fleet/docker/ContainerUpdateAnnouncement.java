@@ -15,12 +15,12 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  *
  * @param number tells it from the last update of the same container, since a peer may miss the steps between
  */
-public record ContainerUpdateAnnouncement(ContainerUpdatePhase step, long number) {
+public record ContainerUpdateAnnouncement(ContainerUpdatePhase phase, long number) {
     private static final Pattern ENTRY = Pattern.compile(":update ([a-z_]+) ([0-9]{1,18}) (.+)");
 
     /** Returns the entry for the node's report. It is no route's key, so earlier releases ignore it. */
     String entry(String request) {
-        return ":update " + step.word() + " " + number + " " + request;
+        return ":update " + phase.word() + " " + number + " " + request;
     }
 
     /**
@@ -29,14 +29,14 @@ public record ContainerUpdateAnnouncement(ContainerUpdatePhase step, long number
      */
     public static Map<ContainerUpdateAnnouncement, Set<String>> read(Stream<String> entries) {
         Map<ContainerUpdateAnnouncement, Set<String>> requests =
-                new TreeMap<>(Comparator.comparing(ContainerUpdateAnnouncement::step)
+                new TreeMap<>(Comparator.comparing(ContainerUpdateAnnouncement::phase)
                         .thenComparing(ContainerUpdateAnnouncement::number, Comparator.reverseOrder()));
         entries.filter(entry -> entry.startsWith(":"))
                 .map(ENTRY::matcher)
                 .filter(Matcher::matches)
                 .forEach(parts -> LowerCaseEnum.of(ContainerUpdatePhase.values(), parts.group(1))
-                        .ifPresent(step -> requests.computeIfAbsent(
-                                        new ContainerUpdateAnnouncement(step, Long.parseLong(parts.group(2))),
+                        .ifPresent(phase -> requests.computeIfAbsent(
+                                        new ContainerUpdateAnnouncement(phase, Long.parseLong(parts.group(2))),
                                         _ -> new HashSet<>())
                                 .add(parts.group(3))));
         return requests;

@@ -27,15 +27,15 @@ final class ContainerUpdateTracker {
     private List<Container> lastListed = List.of();
 
     private record Update(
-            Container old, Set<String> requests, ContainerUpdatePhase step, boolean ended, Instant since) {
+            Container old, Set<String> requests, ContainerUpdatePhase phase, boolean ended, Instant since) {
         Update at(ContainerUpdatePhase next, Instant now) {
-            return new Update(old, requests, next, true, next == step ? since : now);
+            return new Update(old, requests, next, true, next == phase ? since : now);
         }
 
         boolean isOver(Instant now) {
             return Duration.between(since, now)
                             .abs()
-                            .compareTo(step == ContainerUpdatePhase.STOPPED ? AWAITS_SUCCESSOR : AFTER_START)
+                            .compareTo(phase == ContainerUpdatePhase.STOPPED ? AWAITS_SUCCESSOR : AFTER_START)
                     > 0;
         }
 
@@ -56,7 +56,7 @@ final class ContainerUpdateTracker {
         lately.stream()
                 .filter(one -> one.place().equals(name))
                 .limit(1)
-                .filter(one -> !one.isOneOff() && !isSick(one))
+                .filter(one -> !one.isOneOff() && !isUnhealthy(one))
                 .forEach(old -> byContainer.put(
                         name, new Update(old, requests(old, lately), ContainerUpdatePhase.UNDER_WAY, false, now)));
     }
@@ -69,7 +69,7 @@ final class ContainerUpdateTracker {
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isSick(Container container) {
+    private static boolean isUnhealthy(Container container) {
         return container.health() == Container.Health.UNHEALTHY || container.health() == Container.Health.RESTARTING;
     }
 
@@ -77,7 +77,7 @@ final class ContainerUpdateTracker {
     boolean died(String name, Instant now) {
         return byContainer.computeIfPresent(
                         name,
-                        (_, update) -> update.step() == ContainerUpdatePhase.STARTED
+                        (_, update) -> update.phase() == ContainerUpdatePhase.STARTED
                                 ? null
                                 : update.at(ContainerUpdatePhase.STOPPED, now))
                 != null;
@@ -107,15 +107,15 @@ final class ContainerUpdateTracker {
                 running.stream().filter(update::isContinuedBy).toList();
         if (!successors.isEmpty()) {
             boolean ready = successors.stream().allMatch(one -> one.health() == Container.Health.READY);
-            return successors.stream().anyMatch(ContainerUpdateTracker::isSick)
+            return successors.stream().anyMatch(ContainerUpdateTracker::isUnhealthy)
                     ? Optional.empty()
                     : Optional.of(
                             update.at(ready ? ContainerUpdatePhase.STARTED : ContainerUpdatePhase.UNDER_WAY, now));
         }
-        ContainerUpdatePhase step = created.stream().anyMatch(update::isContinuedBy)
+        ContainerUpdatePhase phase = created.stream().anyMatch(update::isContinuedBy)
                 ? ContainerUpdatePhase.UNDER_WAY
                 : ContainerUpdatePhase.STOPPED;
-        return update.step() == ContainerUpdatePhase.STARTED ? Optional.empty() : Optional.of(update.at(step, now));
+        return update.phase() == ContainerUpdatePhase.STARTED ? Optional.empty() : Optional.of(update.at(phase, now));
     }
 
     /** Returns the {@link ContainerUpdateAnnouncement#entry} of each request that an update concerns. */
@@ -123,7 +123,7 @@ final class ContainerUpdateTracker {
         return byContainer.values().stream()
                 .flatMap(update -> update.requests().stream()
                         .map(new ContainerUpdateAnnouncement(
-                                update.step(), update.since().getEpochSecond())::entry))
+                                update.phase(), update.since().getEpochSecond())::entry))
                 .collect(Collectors.toSet());
     }
 }

@@ -24,10 +24,11 @@ public final class ContainersByLabelLookup {
     /**
      * Returns those that run. If none does, returns the stopped one, whose log tells why.
      *
-     * @param asker a router with its provider, or a {@link PublishedPortService#key}
+     * @param requester a router with its provider, or a {@link PublishedPortService#key}
      */
-    public List<ContainerSummary> of(String asker, String host) {
-        List<String> requests = List.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""));
+    public List<ContainerSummary> of(String requester, String host) {
+        List<String> requests =
+                List.of(requester, OutriderLabels.request(requester, host), OutriderLabels.request(requester, ""));
         List<ContainerSummary> found = requests.stream()
                 .flatMap(request -> running.getOrDefault(request, List.of()).stream())
                 .toList();

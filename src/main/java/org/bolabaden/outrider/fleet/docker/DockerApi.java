@@ -26,14 +26,14 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public record DockerApi(Path socket) {
     private static final int TIMEOUT_MILLIS = 5_000;
-    private static final Duration WHOLE = Duration.ofSeconds(10);
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
     // The largest response has room for some 10,000 containers.
-    private static final int MAX = 32 << 20;
+    private static final int MAX_RESPONSE = 32 << 20;
     private static final int MAX_EVENT = 1 << 20;
     private static final int PIECE = 16_384;
     private static final int OK = 200;
     private static final int MAX_FAULT = 300;
-    private static final String WANTED = "{\"type\":[\"container\"],"
+    private static final String EVENT_FILTER = "{\"type\":[\"container\"],"
             + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\"]}";
 
     /** An action that runs once the event stream is subscribed. */
@@ -43,7 +43,7 @@ public record DockerApi(Path socket) {
 
     /** Receives Docker's events. */
     interface Listener {
-        void heard(JsonNode event) throws IOException;
+        void onEvent(JsonNode event) throws IOException;
     }
 
     /**
@@ -104,16 +104,16 @@ public record DockerApi(Path socket) {
 
     private JsonNode inspect(String version, String id) {
         String path = version + "/containers/" + URLEncoder.encode(id, StandardCharsets.UTF_8) + "/json";
-        try (HttpExchange exchange = ask(path, TIMEOUT_MILLIS)) {
-            return JsonTrees.parse(whole(exchange));
+        try (HttpExchange exchange = get(path, TIMEOUT_MILLIS)) {
+            return JsonTrees.parse(readAll(exchange));
         } catch (IOException refused) {
             return MissingNode.getInstance();
         }
     }
 
     private JsonNode list(String version, String query) throws IOException {
-        try (HttpExchange exchange = ask(version + "/containers/json" + query, TIMEOUT_MILLIS)) {
-            JsonNode list = JsonTrees.parse(whole(exchange));
+        try (HttpExchange exchange = get(version + "/containers/json" + query, TIMEOUT_MILLIS)) {
+            JsonNode list = JsonTrees.parse(readAll(exchange));
             return exchange.header("Libpod-Api-Version").isPresent()
                     ? PodmanListAdapter.completed(list, () -> namespaces(version))
                     : list;
@@ -127,8 +127,8 @@ public record DockerApi(Path socket) {
      * socket.
      */
     private JsonNode namespaces(String version) {
-        try (HttpExchange exchange = ask(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
-            return JsonTrees.parse(whole(exchange));
+        try (HttpExchange exchange = get(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
+            return JsonTrees.parse(readAll(exchange));
         } catch (IOException refused) {
             return MissingNode.getInstance();
         }
@@ -139,7 +139,7 @@ public record DockerApi(Path socket) {
      * both newer and old ones.
      */
     String version() throws IOException {
-        try (HttpExchange exchange = ask("/_ping", TIMEOUT_MILLIS)) {
+        try (HttpExchange exchange = get("/_ping", TIMEOUT_MILLIS)) {
             return exchange.header("Api-Version")
                     .filter(version -> version.matches("[0-9]{1,3}\\.[0-9]{1,3}"))
                     .map(version -> "/v" + version)
@@ -153,16 +153,16 @@ public record DockerApi(Path socket) {
      * @param subscribed is run once the subscription stands, so that no later event is missed
      * @throws IOException when Docker does not answer, or the connection breaks
      */
-    void follow(String version, Duration silence, Step subscribed, Listener event) throws IOException {
-        String path = version + "/events?filters=" + URLEncoder.encode(WANTED, StandardCharsets.UTF_8);
-        try (HttpExchange exchange = ask(path, Math.toIntExact(silence.toMillis()))) {
+    void follow(String version, Duration silence, Step subscribed, Listener listener) throws IOException {
+        String path = version + "/events?filters=" + URLEncoder.encode(EVENT_FILTER, StandardCharsets.UTF_8);
+        try (HttpExchange exchange = get(path, Math.toIntExact(silence.toMillis()))) {
             subscribed.run();
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             for (int octet = exchange.read(); octet >= 0; octet = exchange.read()) {
                 if (octet != '\n') {
                     line.write(octet);
                 } else if (line.size() > 0) {
-                    event.heard(JsonTrees.parse(line.toByteArray()));
+                    listener.onEvent(JsonTrees.parse(line.toByteArray()));
                     line.reset();
                 }
                 if (line.size() > MAX_EVENT) {
@@ -172,10 +172,10 @@ public record DockerApi(Path socket) {
         }
     }
 
-    private HttpExchange ask(String path, int timeoutMillis) throws IOException {
+    private HttpExchange get(String path, int timeoutMillis) throws IOException {
         HttpExchange exchange = new HttpExchange(connect(timeoutMillis));
         try {
-            int status = exchange.ask(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
+            int status = exchange.send(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
             if (status != OK) {
                 throw new IOException(socket + " answered " + status + ": "
                         + PrintableText.line(
@@ -201,18 +201,18 @@ public record DockerApi(Path socket) {
         }
     }
 
-    byte[] whole(InputStream response) throws IOException {
-        Deadline deadline = Deadline.after(WHOLE);
+    byte[] readAll(InputStream response) throws IOException {
+        Deadline deadline = Deadline.after(LIST_TIMEOUT);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         byte[] piece = new byte[PIECE];
         for (int read = response.read(piece); read >= 0; read = response.read(piece)) {
             all.write(piece, 0, read);
-            if (all.size() > MAX) {
-                throw new IOException(socket + " returns a list of more than " + MAX + " bytes");
+            if (all.size() > MAX_RESPONSE) {
+                throw new IOException(socket + " returns a list of more than " + MAX_RESPONSE + " bytes");
             }
             if (deadline.hasPassed()) {
                 throw new IOException(
-                        socket + " takes longer than " + WHOLE.toSeconds() + " s to list the" + " containers");
+                        socket + " takes longer than " + LIST_TIMEOUT.toSeconds() + " s to list the" + " containers");
             }
         }
         return all.toByteArray();

@@ -35,7 +35,7 @@ public final class DockerContainerWatcher implements Stage {
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
-    private static final Duration MAX_TURN = Duration.ofMinutes(10);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(10);
     private static final int REPORTED_AT = 3;
 
     private final Runnable changed;
@@ -45,19 +45,19 @@ public final class DockerContainerWatcher implements Stage {
     private final PeriodicWorker worker;
     private volatile Optional<Path> socket = Optional.empty();
     private volatile Optional<LocalPublishedServices> seen = Optional.empty();
-    private volatile boolean heard;
+    private volatile boolean subscribed;
     private boolean working;
     // The fields below are used only by the worker's thread.
-    private final ContainerTransitionTracker changes = new ContainerTransitionTracker();
+    private final ContainerTransitionTracker transitions = new ContainerTransitionTracker();
     private final ContainerExitReasons exits = new ContainerExitReasons();
     private final ContainerUpdateTracker updates = new ContainerUpdateTracker();
     private final AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
-    private final RemovedComposeContainerDetector vanishing = new RemovedComposeContainerDetector();
+    private final RemovedComposeContainerDetector vanishedDetector = new RemovedComposeContainerDetector();
     private final PrunedContainers pruned = new PrunedContainers();
-    private final StuckContainerDetector troubles = new StuckContainerDetector();
-    private final KeyedMemoizer<String, ContainerStates.Asker> askers = new KeyedMemoizer<>();
+    private final StuckContainerDetector stuckDetector = new StuckContainerDetector();
+    private final KeyedMemoizer<String, ContainerStates.Requester> askers = new KeyedMemoizer<>();
     private Map<String, String> vanished = Map.of();
-    private Set<String> troubled = Set.of();
+    private Set<String> stuck = Set.of();
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states =
@@ -79,10 +79,10 @@ public final class DockerContainerWatcher implements Stage {
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "docker",
-                MAX_TURN,
+                MAX_ITERATION,
                 AFTER_FAULT,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
     }
 
@@ -94,30 +94,30 @@ public final class DockerContainerWatcher implements Stage {
     }
 
     /** Returns true while Docker's events arrive. */
-    public boolean isHeard() {
-        return heard;
+    public boolean isSubscribed() {
+        return subscribed;
     }
 
     @Override
-    public synchronized void configure(Configuration now) {
-        socket = now.settings().discovery().flatMap(DiscoverySettings::docker);
+    public synchronized void configure(Configuration configured) {
+        socket = configured.settings().discovery().flatMap(DiscoverySettings::docker);
         if (!working && socket.isPresent()) {
             working = true;
             worker.start();
         }
     }
 
-    private Duration turn() {
-        Optional<Path> desired = socket;
-        if (desired.isEmpty()) {
+    private Duration iterate() {
+        Optional<Path> path = socket;
+        if (path.isEmpty()) {
             seen = Optional.empty();
             return SILENCE;
         }
-        DockerApi api = new DockerApi(desired.get());
+        DockerApi api = new DockerApi(path.get());
         Instant begun = clock.instant();
         try {
             String version = api.version();
-            api.follow(version, SILENCE, () -> list(api, version), event -> heard(event, api, version));
+            api.follow(version, SILENCE, () -> list(api, version), event -> onEvent(event, api, version));
             return AFTER_FAULT;
         } catch (IOException gone) {
             // A silent event stream is no fault yet. A hung Docker will not answer the next request either, while an
@@ -133,49 +133,49 @@ public final class DockerContainerWatcher implements Stage {
             }
             return AFTER_FAULT;
         } finally {
-            heard = false;
+            subscribed = false;
         }
     }
 
     private void list(DockerApi api, String version) throws IOException {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
-        changes.correct(all, now);
+        transitions.correct(all, now);
         running = ContainerListParser.read(all);
-        changes.listed(all, now);
+        transitions.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
-        states = ContainerStates.read(all, exits::of, changes::wasStopped, askers);
+        states = ContainerStates.read(all, exits::of, transitions::wasStopped, askers);
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
         pruned.listed(all, states.byRequest().keySet(), now);
-        vanished = vanishing.listed(all, running, now);
-        troubled = troubles.listed(all, now);
+        vanished = vanishedDetector.listed(all, running, now);
+        stuck = stuckDetector.listed(all, now);
         listedAt = now;
-        heard = true;
+        subscribed = true;
         if (failures >= REPORTED_AT) {
             events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
         }
         failures = 0;
-        take();
+        publish();
     }
 
-    private void heard(JsonNode event, DockerApi api, String version) throws IOException {
+    private void onEvent(JsonNode event, DockerApi api, String version) throws IOException {
         String action =
                 event.path("Action").asText(event.path("status").asText()).replaceFirst(":.*", "");
-        JsonNode about = event.path("Actor").path("Attributes");
-        String container = about.path("name").asText();
+        JsonNode attributes = event.path("Actor").path("Attributes");
+        String container = attributes.path("name").asText();
         if (action.equals("kill")) {
             String id = event.at("/Actor/ID").asText(container);
-            String signal = about.path("signal").asText();
+            String signal = attributes.path("signal").asText();
             boolean stops = StopSignals.stops(signal, () -> api.stopSignal(version, id));
             if (stops) {
-                changes.signalled(container, clock.instant());
+                transitions.signalled(container, clock.instant());
             }
             // Podman names no signal. That withdraws no container, but an end that follows is the owner's doing.
             if (stops || signal.isEmpty()) {
                 updates.signalled(container, clock.instant());
                 crashes.signalled(container, clock.instant());
-                take();
+                publish();
             }
             return;
         }
@@ -183,13 +183,13 @@ public final class DockerContainerWatcher implements Stage {
             Instant ended = Collections.min(List.of(time(event), clock.instant()));
             list(api, version);
             pruned.pruned(ended);
-            take();
+            publish();
             return;
         }
         boolean outdated =
                 switch (action) {
-                    case "die" -> died(container, about.path("exitCode").asInt(), clock.instant());
-                    case "start" -> changes.started(container);
+                    case "die" -> died(container, attributes.path("exitCode").asInt(), clock.instant());
+                    case "start" -> transitions.started(container);
                     default -> false;
                 };
         // List the containers again only if the event is newer than the last listing, so that forty containers that
@@ -205,9 +205,9 @@ public final class DockerContainerWatcher implements Stage {
         boolean updated = updates.died(container, now);
         boolean crashed = crashes.died(container, code, now);
         if (crashed) {
-            troubles.crashed(container, now);
+            stuckDetector.crashed(container, now);
         }
-        return changes.died(container, code, now) || updated || crashed;
+        return transitions.died(container, code, now) || updated || crashed;
     }
 
     private static Instant time(JsonNode event) {
@@ -215,24 +215,24 @@ public final class DockerContainerWatcher implements Stage {
         return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
     }
 
-    private ContainerActivity news() {
+    private ContainerActivity activity() {
         Set<String> entries = new HashSet<>(updates.entries());
-        entries.addAll(troubled);
+        entries.addAll(stuck);
         Map<String, ContainerState> lost = new HashMap<>(pruned.byRequest());
         lost.putAll(removed);
         return new ContainerActivity(entries, lost, vanished, OutriderLabels.checks(running.stream()));
     }
 
-    private void take() {
+    private void publish() {
         Instant now = clock.instant();
 
         // A program may survive any signal but SIGKILL. So only a copy in a pool, which loses nothing by it, is
         // withdrawn early.
         LocalPublishedServices next = OutriderLabels.read(running.stream()
-                        .filter(container -> !changes.isStopping(container.place(), now)
+                        .filter(container -> !transitions.isStopping(container.place(), now)
                                 || OutriderLabels.copies(container).takesTurns())
                         .toList())
-                .with(states.with(changes.all()).with(news()));
+                .with(states.with(transitions.all()).with(activity()));
         seen = Optional.of(next);
         changed.run();
     }

@@ -27,7 +27,7 @@ public record DockerInspection(DockerApi docker) {
     private static final int TAR_BLOCK = 512;
     private static final int TAR_END = 2 * TAR_BLOCK;
 
-    private record Answer(ByteBuffer body, String stat) {}
+    private record Response(ByteBuffer body, String stat) {}
 
     /**
      * Docker's description of each running container.
@@ -38,7 +38,7 @@ public record DockerInspection(DockerApi docker) {
         String version = docker.version();
         List<JsonNode> all = new ArrayList<>();
         for (JsonNode listed : docker.list(version)) {
-            Optional<Answer> response =
+            Optional<Response> response =
                     get(version + "/containers/" + encoded(listed.path("Id").asText()) + "/json");
             if (response.isPresent()) {
                 all.add(JsonTrees.parse(response.get().body().array()));
@@ -53,7 +53,7 @@ public record DockerInspection(DockerApi docker) {
      * @throws IOException if Docker does not answer, or the path is not a regular file
      */
     public Optional<FileInContainer> file(String container, String path) throws IOException {
-        Optional<Answer> response = archive(container, path);
+        Optional<Response> response = archive(container, path);
         String target =
                 response.isPresent() ? stat(response.get()).path("linkTarget").asText() : "";
         if (!target.isEmpty()) {
@@ -64,7 +64,7 @@ public record DockerInspection(DockerApi docker) {
     }
 
     /** A tar archive of one file ends in that file's blocks and two empty ones. */
-    private static FileInContainer unpacked(Answer response, String path) throws IOException {
+    private static FileInContainer unpacked(Response response, String path) throws IOException {
         JsonNode stat = stat(response);
         long size = stat.path("size").asLong();
         long start = response.body().limit() - TAR_END - Math.ceilDiv(size, TAR_BLOCK) * TAR_BLOCK;
@@ -77,17 +77,17 @@ public record DockerInspection(DockerApi docker) {
                 OffsetDateTime.parse(stat.path("mtime").asText()).toInstant().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private static JsonNode stat(Answer response) throws IOException {
+    private static JsonNode stat(Response response) throws IOException {
         return JsonTrees.parse(Base64.getDecoder().decode(response.stat()));
     }
 
-    private Optional<Answer> archive(String container, String path) throws IOException {
+    private Optional<Response> archive(String container, String path) throws IOException {
         return get(docker.version() + "/containers/" + encoded(container) + "/archive?path=" + encoded(path));
     }
 
-    private Optional<Answer> get(String path) throws IOException {
+    private Optional<Response> get(String path) throws IOException {
         try (HttpExchange exchange = new HttpExchange(docker.connect(TIMEOUT_MILLIS))) {
-            int status = exchange.ask(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
+            int status = exchange.send(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
             if (status == NOT_FOUND) {
                 return Optional.empty();
             }
@@ -96,7 +96,7 @@ public record DockerInspection(DockerApi docker) {
                         + ": expected Docker's own socket, not a socket proxy that filters requests");
             }
             String stat = exchange.header("X-Docker-Container-Path-Stat").orElse("");
-            return Optional.of(new Answer(ByteBuffer.wrap(docker.whole(exchange)), stat));
+            return Optional.of(new Response(ByteBuffer.wrap(docker.readAll(exchange)), stat));
         }
     }
 

@@ -7,13 +7,13 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 
 /** What the labels of some containers ask for, in the texts of {@link OutriderLabels#requests}. Pure. */
-public record LabelledNames(Set<String> texts) {
+public record LabelledNames(Set<String> requests) {
     private static final String OF_A_PORT = "outrider.tcp ";
 
     /** Returns true if one of them is that of a router for the host, or has that {@link PublishedPortService#key}. */
-    public boolean include(String asker, String host) {
-        return Stream.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""))
-                .anyMatch(texts::contains);
+    public boolean include(String requester, String host) {
+        return Stream.of(requester, OutriderLabels.request(requester, host), OutriderLabels.request(requester, ""))
+                .anyMatch(requests::contains);
     }
 
     /** Returns true if the service is made of one of them. */
@@ -23,15 +23,15 @@ public record LabelledNames(Set<String> texts) {
                     service.route().get().router(), service.route().get().host().text());
         }
         return service.port().isEmpty()
-                ? texts.contains(PublishedPortService.key(
+                ? requests.contains(PublishedPortService.key(
                         RegistrySection.HTTP, ApplicationId.of(service.name().value()), "0"))
-                : texts.stream()
+                : requests.stream()
                         .anyMatch(text -> text.startsWith(OF_A_PORT)
                                 && text.endsWith(" " + service.port().getAsInt()));
     }
 
     public Stream<String> hosts() {
-        return texts.stream()
+        return requests.stream()
                 .filter(text -> !text.startsWith(OF_A_PORT))
                 .flatMap(text -> Stream.of(text.split(" ", -1)).skip(1).limit(1))
                 .filter(host -> !host.isEmpty());

@@ -18,16 +18,16 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * The services that this node's containers publish by Outrider's own labels, by one list of Docker's.
  *
- * @param offers the containers that the other nodes reach at published ports
- * @param home the containers that they cannot reach, with the reasons
+ * @param published the containers that the other nodes reach at published ports
+ * @param notReached the containers that they cannot reach, with the reasons
  * @param routers what the labels say about copies of Traefik's routers, by host name or by a router's name with its
  *     provider
  * @param running all containers that run, with or without such labels
  * @param states what Docker says of the containers, the stopped ones included; empty if only the running ones are known
  */
 public record LocalPublishedServices(
-        List<PublishedPortService> offers,
-        List<NotReached> home,
+        List<PublishedPortService> published,
+        List<NotReached> notReached,
         Map<String, CopyPolicy> routers,
         List<Container> running,
         Optional<ContainerStates> states) {
@@ -73,52 +73,52 @@ public record LocalPublishedServices(
     }
 
     public LocalPublishedServices {
-        offers = List.copyOf(offers);
-        home = List.copyOf(home);
+        published = List.copyOf(published);
+        notReached = List.copyOf(notReached);
         routers = Map.copyOf(routers);
         running = List.copyOf(running);
     }
 
     /** Creates the services of containers of which nothing else is known. */
     public LocalPublishedServices(
-            List<PublishedPortService> offers, List<NotReached> home, Map<String, CopyPolicy> routers) {
-        this(offers, home, routers, List.of());
+            List<PublishedPortService> published, List<NotReached> notReached, Map<String, CopyPolicy> routers) {
+        this(published, notReached, routers, List.of());
     }
 
     /** Creates what the running containers alone tell. */
     public LocalPublishedServices(
-            List<PublishedPortService> offers,
-            List<NotReached> home,
+            List<PublishedPortService> published,
+            List<NotReached> notReached,
             Map<String, CopyPolicy> routers,
             List<Container> running) {
-        this(offers, home, routers, running, Optional.empty());
+        this(published, notReached, routers, running, Optional.empty());
     }
 
     /** Returns a copy with the states of all containers. */
     public LocalPublishedServices with(ContainerStates all) {
-        return new LocalPublishedServices(offers, home, routers, running, Optional.of(all));
+        return new LocalPublishedServices(published, notReached, routers, running, Optional.of(all));
     }
 
-    public ContainerActivity news() {
-        return states.map(ContainerStates::news).orElse(ContainerActivity.NONE);
+    public ContainerActivity activity() {
+        return states.map(ContainerStates::activity).orElse(ContainerActivity.NONE);
     }
 
     /**
-     * Returns the published services, but for those of other projects at a site that its holder's project publishes too. Peers could
-     * not tell them apart.
+     * Returns the published services, but for those of other projects at a site that its holder's project publishes
+     * too. Peers could not tell them apart.
      */
-    public List<PublishedPortService> offersOf(Function<ClaimedPlace, Optional<String>> holder) {
-        List<PublishedPortService> all = new ArrayList<>(offers);
-        offers.stream()
+    public List<PublishedPortService> publishedFor(Function<ClaimedPlace, Optional<String>> holder) {
+        List<PublishedPortService> all = new ArrayList<>(published);
+        published.stream()
                 .map(PublishedPortService::place)
                 .filter(place -> !place.isPort())
                 .forEach(site -> holder.apply(site).ifPresent(project -> {
-                    List<PublishedPortService> its = OutriderLabels.read(running.stream()
+                    List<PublishedPortService> ofProject = OutriderLabels.read(running.stream()
                                     .filter(one -> one.project().equals(project))
                                     .toList())
-                            .offers();
-                    if (its.stream().anyMatch(one -> one.place().equals(site))) {
-                        all.removeIf(one -> one.place().equals(site) && !its.contains(one));
+                            .published();
+                    if (ofProject.stream().anyMatch(one -> one.place().equals(site))) {
+                        all.removeIf(one -> one.place().equals(site) && !ofProject.contains(one));
                     }
                 }));
         return all;

@@ -49,11 +49,11 @@ public final class OutriderLabels {
     private static final String CHECK = "outrider.check";
     private static final String ENABLE = "outrider.enable";
     private static final String PROJECT = "com.docker.compose.project";
-    private static final Pattern ASKING = Pattern.compile("(?!outrider\\.)([^.]+)\\.(tcp|tcp\\.public|http)");
+    private static final Pattern PUBLISHING_LABEL = Pattern.compile("(?!outrider\\.)([^.]+)\\.(tcp|tcp\\.public|http)");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9.-]+)(?::([0-9]{1,5}))?");
 
-    private final List<PublishedPortService> offers = new ArrayList<>();
-    private final List<LocalPublishedServices.NotReached> home = new ArrayList<>();
+    private final List<PublishedPortService> services = new ArrayList<>();
+    private final List<LocalPublishedServices.NotReached> notReached = new ArrayList<>();
     private final Map<String, CopyPolicy> routers = new HashMap<>();
 
     private OutriderLabels() {}
@@ -63,18 +63,18 @@ public final class OutriderLabels {
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
-            CopyPolicy said = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
-            if (said.isSaid()) {
-                routersOf(container).forEach(name -> labels.routers.merge(name, said, CopyPolicy::stricter));
+            CopyPolicy copyPolicy = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
+            if (copyPolicy.isSaid()) {
+                routersOf(container).forEach(name -> labels.routers.merge(name, copyPolicy, CopyPolicy::stricter));
             }
-            if (!said.staysAtHome() && !container.isOneOff()) {
+            if (!copyPolicy.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
                 container.label(PUBLIC_TCP).ifPresent(value -> labels.tcp(container, PUBLIC_TCP, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
                 container.labels().forEach((label, value) -> labels.nameIfMisspelt(container, label, value));
             }
         }
-        return new LocalPublishedServices(labels.offers, labels.home, labels.routers, containers);
+        return new LocalPublishedServices(labels.services, labels.notReached, labels.routers, containers);
     }
 
     /**
@@ -104,7 +104,7 @@ public final class OutriderLabels {
                 .toList();
         // The value may be a password, so it is reported only where the label asks for a name or a port in vain.
         unknown.forEach(
-                label -> home.add(
+                label -> notReached.add(
                         new LocalPublishedServices.NotReached(
                                 container.name(),
                                 isMeantToPublish(label)
@@ -125,7 +125,7 @@ public final class OutriderLabels {
      * shared.
      */
     private void nameIfMisspelt(Container container, String label, String value) {
-        Matcher parts = ASKING.matcher(label.toLowerCase(Locale.ROOT));
+        Matcher parts = PUBLISHING_LABEL.matcher(label.toLowerCase(Locale.ROOT));
         if (parts.matches()
                 && SpellingSuggester.of(parts.group(1), List.of("outrider")).isPresent()) {
             refuse(container, label, value, "this label has no effect; expected outrider." + parts.group(2));
@@ -265,7 +265,7 @@ public final class OutriderLabels {
                                 + " of each node, but Docker already publishes the container on that port; expected"
                                 + " another published port");
             } else {
-                offer(
+                publish(
                         container,
                         label,
                         value,
@@ -291,13 +291,15 @@ public final class OutriderLabels {
             refusePort(container, HTTP, value, inside.orElse(0), unpublished(inside.orElse(0)));
             return;
         }
-        offer(container, HTTP, value, site(host.group(1), published.get().published()));
+        publish(container, HTTP, value, site(host.group(1), published.get().published()));
     }
 
-    /** Publishes the service, unless a registry would refuse its name or port. That fault affects only this container. */
-    private void offer(Container container, String label, String value, PublishedPortService service) {
+    /**
+     * Publishes the service, unless a registry would refuse its name or port. That fault affects only this container.
+     */
+    private void publish(Container container, String label, String value, PublishedPortService service) {
         if (PublishedPortService.canBe(service)) {
-            offers.add(service.with(copies(container)));
+            services.add(service.with(copies(container)));
         } else {
             refuse(
                     container,
@@ -329,11 +331,12 @@ public final class OutriderLabels {
             OptionalInt toPublish = PublishedPortService.isPort(inside) && !container.onHost()
                     ? OptionalInt.of(inside)
                     : OptionalInt.empty();
-            home.add(new LocalPublishedServices.NotReached(container.name(), label + "=" + value, reason, toPublish));
+            notReached.add(
+                    new LocalPublishedServices.NotReached(container.name(), label + "=" + value, reason, toPublish));
         }
     }
 
     private void refuse(Container container, String label, String value, String reason) {
-        home.add(new LocalPublishedServices.NotReached(container.name(), label + "=" + value, reason));
+        notReached.add(new LocalPublishedServices.NotReached(container.name(), label + "=" + value, reason));
     }
 }

@@ -124,9 +124,9 @@ public record PublishedPortService(
                 section, name, port, published, gone, project, when, copyPolicy, publicPort, unknownKeys);
     }
 
-    PublishedPortService with(CopyPolicy said) {
+    PublishedPortService with(CopyPolicy copyPolicy) {
         return new PublishedPortService(
-                section, name, port, published, gone, project, since, said, publicPort, unknownKeys);
+                section, name, port, published, gone, project, since, copyPolicy, publicPort, unknownKeys);
     }
 
     PublishedPortService withPublicPort(boolean open) {

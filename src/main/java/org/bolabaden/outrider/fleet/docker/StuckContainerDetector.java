@@ -25,7 +25,7 @@ public final class StuckContainerDetector {
     private record Crash(String container, Instant at) {}
 
     /** Says what a node's report has about one of its containers. */
-    public static Optional<String> words(String container, Set<String> report) {
+    public static Optional<String> description(String container, Set<String> report) {
         if (report.contains(PAUSED + container)) {
             return Optional.of("is paused");
         }

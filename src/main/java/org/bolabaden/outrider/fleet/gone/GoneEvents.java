@@ -19,9 +19,9 @@ import org.bolabaden.outrider.support.observe.Event;
  *
  * @param outages the services that are down
  * @param ended the services whose removal or forgetting was reported
- * @param news the events of the last step
+ * @param events the events of the last step
  */
-public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ended, List<Event> news) {
+public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ended, List<Event> events) {
 
     /** The state before the first decision. */
     public static final GoneEvents NONE = new GoneEvents(Map.of(), Set.of(), List.of());
@@ -35,29 +35,29 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
      * A service that is down.
      *
      * @param since since when its loss has been worth a report
-     * @param told whether it was reported
+     * @param reported whether it was reported
      */
-    record Outage(GoneService first, Instant since, boolean told) {}
+    record Outage(GoneService first, Instant since, boolean reported) {}
 
     /** Returns the state in which the ends of these names were reported. */
-    public static GoneEvents knowing(GoneServices names) {
-        return new GoneEvents(Map.of(), Set.copyOf(names.ended().keySet()), List.of());
+    public static GoneEvents knowing(GoneServices goneServices) {
+        return new GoneEvents(Map.of(), Set.copyOf(goneServices.ended().keySet()), List.of());
     }
 
     /**
      * Returns the state after a decision.
      *
-     * @param members the nodes of the fleet
+     * @param isInFleet the nodes of the fleet
      */
-    public GoneEvents after(GoneServicesResult decision, Predicate<NodeName> members, Instant now) {
-        GoneServices names = decision.names();
-        if (names.all().isEmpty() && equals(NONE)) {
+    public GoneEvents after(GoneServicesResult result, Predicate<NodeName> isInFleet, Instant now) {
+        GoneServices goneServices = result.goneServices();
+        if (goneServices.all().isEmpty() && equals(NONE)) {
             return this;
         }
         List<Event> events = new ArrayList<>();
         Map<ServiceName, Outage> next = new HashMap<>();
-        names.down().forEach((service, copies) -> next.put(service, goesOn(service, copies, now, events)));
-        Map<ServiceName, GoneService> over = names.ended();
+        goneServices.down().forEach((service, copies) -> next.put(service, goesOn(service, copies, now, events)));
+        Map<ServiceName, GoneService> over = goneServices.ended();
         over.forEach((service, gone) -> {
             if (!ended.contains(service)) {
                 events.add(end(gone));
@@ -67,24 +67,25 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
             if (next.containsKey(service) || over.containsKey(service)) {
                 return;
             }
-            if (!decision.served().contains(service) && !isReplaced(outage.first(), names)) {
-                events.add(lapse(outage.first(), members));
-            } else if (outage.told()) {
+            if (!result.served().contains(service) && !isReplaced(outage.first(), goneServices)) {
+                events.add(lapse(outage.first(), isInFleet));
+            } else if (outage.reported()) {
                 events.add(Event.info("route_back").service(service).reason("a container serves it again"));
             }
         });
         return new GoneEvents(next, Set.copyOf(over.keySet()), events);
     }
 
-    private static boolean isReplaced(GoneService gone, GoneServices names) {
-        return names.all().stream().anyMatch(now -> now.replaced() && now.copy().equals(gone.copy()));
+    private static boolean isReplaced(GoneService gone, GoneServices goneServices) {
+        return goneServices.all().stream()
+                .anyMatch(now -> now.replaced() && now.copy().equals(gone.copy()));
     }
 
     private Outage goesOn(ServiceName service, List<GoneService> copies, Instant now, List<Event> events) {
         Outage known = outages.getOrDefault(service, new Outage(copies.getFirst(), now, false));
         boolean worthIt = copies.stream().anyMatch(GoneEvents::isWorthAReport);
         boolean due = worthIt
-                && !known.told()
+                && !known.reported()
                 && Duration.between(known.since(), now).abs().compareTo(GRACE) >= 0;
         if (due) {
             events.add(Event.warn("route_lost")
@@ -94,15 +95,15 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
                             .distinct()
                             .collect(Collectors.joining("; "))));
         }
-        return new Outage(copies.getFirst(), worthIt ? known.since() : now, known.told() || due);
+        return new Outage(copies.getFirst(), worthIt ? known.since() : now, known.reported() || due);
     }
 
     /** The checks report the backends of a dead node. A passthrough name has no checks. */
     private static boolean isWorthAReport(GoneService gone) {
-        GoneReason absence = gone.missing().absence();
+        GoneReason reason = gone.note().reason();
         return !gone.drained()
-                && absence != GoneReason.STOPPING
-                && (absence != GoneReason.NODE_DEAD || gone.name().kind() == RouteClaimKey.Kind.PASSED);
+                && reason != GoneReason.STOPPING
+                && (reason != GoneReason.NODE_DEAD || gone.name().kind() == RouteClaimKey.Kind.PASSED);
     }
 
     private static Event end(GoneService gone) {
@@ -113,8 +114,8 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
                 : Event.info("route_removed").service(gone.service()).reason(gone.sentence());
     }
 
-    private static Event lapse(GoneService gone, Predicate<NodeName> members) {
-        String why = members.test(gone.node())
+    private static Event lapse(GoneService gone, Predicate<NodeName> isInFleet) {
+        String why = isInFleet.test(gone.node())
                 ? gone.node() + " no longer reports it as missing; last known state: " + gone.sentence()
                 : gone.node() + " has left the fleet";
         return Event.info("route_forgotten")

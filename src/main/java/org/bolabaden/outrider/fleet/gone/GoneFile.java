@@ -23,17 +23,17 @@ public final class GoneFile {
     @RegisterForReflection
     private record Stored(List<OfNode> nodes, List<GoneReportJson.Forgotten> forgotten) implements JsonRecord {
 
-        GoneNotes toLedger() {
-            Map<NodeName, List<GoneNote>> missing = new TreeMap<>();
+        GoneNotes toNotes() {
+            Map<NodeName, List<GoneNote>> byNode = new TreeMap<>();
             nodes.stream()
                     .filter(one -> HostName.isValid(one.node()))
-                    .forEach(one -> missing.put(
+                    .forEach(one -> byNode.put(
                             new NodeName(one.node()),
                             new GoneReportJson(one.missing(), List.of())
                                     .toReport()
-                                    .missing()));
+                                    .notes()));
             return new GoneNotes(
-                    missing, new GoneReportJson(List.of(), forgotten).toReport().forgotten());
+                    byNode, new GoneReportJson(List.of(), forgotten).toReport().forgotten());
         }
     }
 
@@ -46,12 +46,12 @@ public final class GoneFile {
      * @throws IOException when the file cannot be read
      */
     public static GoneNotes read(Path stateDirectory) throws IOException {
-        return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(GoneNotes.EMPTY);
+        return FILE.read(stateDirectory.resolve(NAME), Stored::toNotes).orElse(GoneNotes.EMPTY);
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
     public static void write(Path stateDirectory, GoneNotes notes) throws IOException {
-        List<OfNode> nodes = new TreeMap<>(notes.missing())
+        List<OfNode> nodes = new TreeMap<>(notes.byNode())
                 .entrySet().stream()
                         .map(one -> new OfNode(
                                 one.getKey().value(),

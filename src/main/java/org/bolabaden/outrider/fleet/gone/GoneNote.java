@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record GoneNote(RouteClaimKey key, GoneReason absence, Instant since, String why, String container) {
+public record GoneNote(RouteClaimKey key, GoneReason reason, Instant since, String why, String container) {
 
     private static final String NOT_RESTORED = "the node was restored without its container";
     private static final String VANISHED = " was removed, while the rest of its Compose project runs";
@@ -48,7 +48,7 @@ public record GoneNote(RouteClaimKey key, GoneReason absence, Instant since, Str
     }
 
     public boolean hasNeverStarted() {
-        return ContainerState.saysNeverStarted(why);
+        return ContainerState.isNeverStarted(why);
     }
 
     public boolean isStarting() {
@@ -61,6 +61,6 @@ public record GoneNote(RouteClaimKey key, GoneReason absence, Instant since, Str
 
     /** Returns true if the container has crashed, and Docker has removed it at once. */
     boolean isRemovedCrash() {
-        return absence == GoneReason.CRASHED && container.isEmpty();
+        return reason == GoneReason.CRASHED && container.isEmpty();
     }
 }

@@ -16,24 +16,24 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /**
  * What all nodes have said about gone names. A node that is out of reach keeps its last word. Immutable and pure.
  *
- * @param missing the names that each node has lost
+ * @param byNode the names that each node has lost
  * @param forgotten the notes of {@code outrider forget}, the newest first
  */
-public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenServiceTombstone> forgotten) {
+public record GoneNotes(Map<NodeName, List<GoneNote>> byNode, List<ForgottenServiceTombstone> forgotten) {
 
     /** The state in which nothing is gone. */
     public static final GoneNotes EMPTY = new GoneNotes(Map.of(), List.of());
 
     /** How long a note that covers nothing here is still told, for a node that has been away. */
-    private static final Duration TOLD = Duration.ofDays(30);
+    private static final Duration RETENTION = Duration.ofDays(30);
 
     public GoneNotes {
-        missing = Map.copyOf(missing);
+        byNode = Map.copyOf(byNode);
         forgotten = List.copyOf(forgotten);
     }
 
     public List<GoneNote> of(NodeName node) {
-        return missing.getOrDefault(node, List.of());
+        return byNode.getOrDefault(node, List.of());
     }
 
     /** Returns what this node tells its peers. */
@@ -42,14 +42,14 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
     }
 
     /** Takes over the peers' reports and this node's own names, and drops the nodes that have left the fleet. */
-    public GoneNotes after(NodeName self, List<GoneNote> own, Set<NodeName> peers, Map<NodeName, GoneReport> heard) {
-        Map<NodeName, List<GoneNote>> next = new HashMap<>(missing);
-        heard.forEach((node, report) -> next.put(node, report.missing()));
+    public GoneNotes after(NodeName self, List<GoneNote> own, Set<NodeName> peers, Map<NodeName, GoneReport> reports) {
+        Map<NodeName, List<GoneNote>> next = new HashMap<>(byNode);
+        reports.forEach((node, report) -> next.put(node, report.notes()));
         next.keySet().retainAll(peers);
         next.put(self, own);
         next.values().removeIf(List::isEmpty);
         Stream<ForgottenServiceTombstone> notes = Stream.concat(
-                forgotten.stream(), heard.values().stream().flatMap(report -> report.forgotten().stream()));
+                forgotten.stream(), reports.values().stream().flatMap(report -> report.forgotten().stream()));
         return new GoneNotes(
                 next, merged(notes.filter(note -> note.node().equals(self) || peers.contains(note.node()))));
     }
@@ -59,7 +59,7 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
         Stream<ForgottenServiceTombstone> added = names.stream()
                 .map(gone ->
                         new ForgottenServiceTombstone(gone.node(), gone.name().id(), now, false));
-        return new GoneNotes(missing, merged(Stream.concat(forgotten.stream(), added)));
+        return new GoneNotes(byNode, merged(Stream.concat(forgotten.stream(), added)));
     }
 
     /**
@@ -70,11 +70,11 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
      */
     GoneNotes settled(Set<String> gone, Predicate<ForgottenServiceTombstone> ended, Instant now) {
         return new GoneNotes(
-                missing,
+                byNode,
                 forgotten.stream()
                         .map(note -> !gone.contains(note.copy()) && ended.test(note) ? note.ended() : note)
                         .filter(note -> (!note.over() && gone.contains(note.copy()))
-                                || note.at().plus(TOLD).isAfter(now))
+                                || note.at().plus(RETENTION).isAfter(now))
                         .toList());
     }
 
@@ -108,9 +108,9 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
      * Returns the test of whether a node's stopped container keeps its claim to a host beyond the usual ten minutes.
      */
     public BiPredicate<NodeName, String> waitingHosts() {
-        Set<String> waiting = missing.entrySet().stream()
+        Set<String> waiting = byNode.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
-                        .filter(one -> one.absence().keepsClaim())
+                        .filter(one -> one.reason().keepsClaim())
                         .map(one -> GoneService.copyOf(node.getKey(), one.key().host())))
                 .collect(Collectors.toSet());
         return (node, host) -> waiting.contains(GoneService.copyOf(node, host));
@@ -119,7 +119,7 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
     /** Returns the {@link RouteClaimKey#id} of each name of the node whose container waits to be started again. */
     public Set<String> waiting(NodeName node) {
         return of(node).stream()
-                .filter(one -> one.absence().keepsClaim())
+                .filter(one -> one.reason().keepsClaim())
                 .map(one -> one.key().id())
                 .collect(Collectors.toSet());
     }
@@ -133,9 +133,9 @@ public record GoneNotes(Map<NodeName, List<GoneNote>> missing, List<ForgottenSer
 
     /** Returns the node and the {@link RouteClaimKey#id} of each container that was told to stop, and still runs. */
     public Set<String> stopping() {
-        return missing.entrySet().stream()
+        return byNode.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
-                        .filter(one -> one.absence() == GoneReason.STOPPING)
+                        .filter(one -> one.reason() == GoneReason.STOPPING)
                         .map(one -> GoneService.copyOf(node.getKey(), one.key().id())))
                 .collect(Collectors.toSet());
     }

@@ -31,34 +31,34 @@ public record GoneReasonFinder(
 
     /** Returns the names that are gone now, given those of the last decision. */
     public List<GoneNote> after(List<GoneNote> before, Instant now) {
-        Set<String> offered = lacking.keySet().stream().map(RouteClaimKey::id).collect(Collectors.toSet());
+        Set<String> reported = lacking.keySet().stream().map(RouteClaimKey::id).collect(Collectors.toSet());
         Map<String, GoneNote> all = new HashMap<>();
         lacking.forEach((key, since) -> all.put(key.id(), unknown(key, since)));
         before.forEach(known -> all.put(known.key().id(), known));
         return all.values().stream()
-                .map(one -> judged(one, now))
-                .filter(one ->
-                        one.isNotRestored() || !present.contains(one.key().id()))
-                .filter(one -> offered.contains(one.key().id())
-                        || (outlastsItsOffer(one)
-                                && (isAwaited(one) || !StoppedContainerClaimRetention.isOver(one.since(), now))))
-                .sorted(Comparator.comparing(one -> one.key().id()))
+                .map(note -> judged(note, now))
+                .filter(note ->
+                        note.isNotRestored() || !present.contains(note.key().id()))
+                .filter(note -> reported.contains(note.key().id())
+                        || (outlastsItsClaim(note)
+                                && (isAwaited(note) || !StoppedContainerClaimRetention.isOver(note.since(), now))))
+                .sorted(Comparator.comparing(note -> note.key().id()))
                 .toList();
     }
 
     /**
      * Another name is gone only while it is among the claims. It may have left them because it now stays local.
      */
-    private static boolean outlastsItsOffer(GoneNote one) {
-        return one.key().kind() == RouteClaimKey.Kind.PASSED
-                || one.isNotRestored()
-                || one.isPruned()
-                || one.absence() == GoneReason.CRASHED
-                || one.absence().isOnPurpose();
+    private static boolean outlastsItsClaim(GoneNote note) {
+        return note.key().kind() == RouteClaimKey.Kind.PASSED
+                || note.isNotRestored()
+                || note.isPruned()
+                || note.reason() == GoneReason.CRASHED
+                || note.reason().isOnPurpose();
     }
 
-    private boolean isAwaited(GoneNote one) {
-        return one.absence().keepsClaim() && awaited.contains(one.key().id());
+    private boolean isAwaited(GoneNote note) {
+        return note.reason().keepsClaim() && awaited.contains(note.key().id());
     }
 
     private GoneNote judged(GoneNote known, Instant now) {
@@ -72,37 +72,38 @@ public record GoneReasonFinder(
         }
         ContainerStates states = docker.get().withRemovedCrashes();
         Optional<ContainerState> state = key.kind() == RouteClaimKey.Kind.OWN_LABEL
-                ? states.ofRequest(key.asker())
-                : states.ofRouter(key.asker(), key.host());
+                ? states.ofRequest(key.requester())
+                : states.ofRouter(key.requester(), key.host());
         if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash() || known.isPruned())) {
             return known;
         }
         // The removal of a container that has long been stopped is told for ten minutes too, so that every node hears
         // of it.
-        Instant removed = known.absence().keepsClaim() ? now : known.since();
+        Instant removed = known.reason().keepsClaim() ? now : known.since();
         return state.map(found -> ofContainer(key, known.since(), found))
-                .orElseGet(
-                        () -> GoneNote.removed(key, removed, states.news().vanishedContainer(key.asker(), key.host())));
+                .orElseGet(() -> GoneNote.removed(
+                        key, removed, states.activity().vanishedContainer(key.requester(), key.host())));
     }
 
     private static GoneNote ofContainer(RouteClaimKey key, Instant since, ContainerState state) {
         boolean label = key.kind() == RouteClaimKey.Kind.OWN_LABEL;
-        GoneReason absence =
+        GoneReason reason =
                 switch (state.kind()) {
                     case RUNS, UNREADY -> label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
                     case CRASHED -> GoneReason.CRASHED;
                     case SLEEPS -> GoneReason.SLEEPS;
                     case STOPPED -> GoneReason.STOPPED;
                 };
-        String rest =
-                state.kind() == ContainerState.Kind.RUNS && !label ? ", but Traefik has no router " + key.asker() : "";
-        return new GoneNote(key, absence, since, state.words() + rest, state.container());
+        String rest = state.kind() == ContainerState.Kind.RUNS && !label
+                ? ", but Traefik has no router " + key.requester()
+                : "";
+        return new GoneNote(key, reason, since, state.description() + rest, state.container());
     }
 
     private GoneNote unknown(RouteClaimKey key, Instant since) {
         String what = key.kind() == RouteClaimKey.Kind.OWN_LABEL
                 ? "its container no longer runs"
-                : "Traefik no longer has the router " + key.asker();
+                : "Traefik no longer has the router " + key.requester();
         String why = asksDocker ? "" : ", and without discovery.docker Outrider cannot tell why";
         return new GoneNote(key, GoneReason.UNKNOWN, since, what + why, "");
     }

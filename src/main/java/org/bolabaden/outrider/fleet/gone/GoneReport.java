@@ -5,16 +5,16 @@ import java.util.List;
 /**
  * The part of a node's report that is about gone names.
  *
- * @param missing the names that this node has lost
+ * @param notes the names that this node has lost
  * @param forgotten the notes that it knows, about the names of all nodes
  */
-public record GoneReport(List<GoneNote> missing, List<ForgottenServiceTombstone> forgotten) {
+public record GoneReport(List<GoneNote> notes, List<ForgottenServiceTombstone> forgotten) {
 
     /** The report of a node that has nothing to say, or of an earlier release. */
     public static final GoneReport NONE = new GoneReport(List.of(), List.of());
 
     public GoneReport {
-        missing = List.copyOf(missing);
+        notes = List.copyOf(notes);
         forgotten = List.copyOf(forgotten);
     }
 }

@@ -41,8 +41,8 @@ public record GoneReportJson(
                     key.kind().word(),
                     key.host(),
                     key.port(),
-                    key.asker(),
-                    one.absence().word(),
+                    key.requester(),
+                    one.reason().word(),
                     one.since(),
                     one.why(),
                     one.container());
@@ -84,7 +84,7 @@ public record GoneReportJson(
 
     public static GoneReportJson of(GoneReport report) {
         return new GoneReportJson(
-                report.missing().stream().map(Missing::of).toList(),
+                report.notes().stream().map(Missing::of).toList(),
                 report.forgotten().stream()
                         .map(note -> new Forgotten(note.node().value(), note.id(), note.at(), note.over()))
                         .toList());

@@ -13,15 +13,15 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param drained whether the copy is drained, so that it is expected to stop
  */
 public record GoneService(
-        NodeName node, GoneNote missing, ServiceName service, boolean replaced, boolean forgotten, boolean drained) {
+        NodeName node, GoneNote note, ServiceName service, boolean replaced, boolean forgotten, boolean drained) {
 
     public RouteClaimKey name() {
-        return missing.key();
+        return note.key();
     }
 
     /** Returns true if the name is no longer wanted. */
     public boolean isEnded() {
-        return forgotten || missing.absence().isOnPurpose();
+        return forgotten || note.reason().isOnPurpose();
     }
 
     /** Returns true if clients want the name, and no container serves it. */
@@ -34,12 +34,12 @@ public record GoneService(
      * forget.
      */
     boolean isFault() {
-        return isDown() || (!isEnded() && missing.absence() == GoneReason.CRASHED);
+        return isDown() || (!isEnded() && note.reason() == GoneReason.CRASHED);
     }
 
     /** Returns true if the name's last container was removed, and that may have been an accident. */
     boolean hasVanished() {
-        return missing.hasVanished() && !replaced && !forgotten;
+        return note.hasVanished() && !replaced && !forgotten;
     }
 
     /** Returns true if the text is the name of the service or of the host. */
@@ -60,6 +60,6 @@ public record GoneService(
 
     /** Returns why the copy is gone, with its node. */
     public String sentence() {
-        return missing.absence() == GoneReason.NODE_DEAD ? missing.why() : "on " + node + ", " + missing.why();
+        return note.reason() == GoneReason.NODE_DEAD ? note.why() : "on " + node + ", " + note.why();
     }
 }

@@ -36,7 +36,7 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
     public Optional<String> why(NodeName node, String hostOrService) {
         return all.stream()
                 .filter(gone -> gone.node().equals(node) && gone.isCalled(hostOrService))
-                .map(gone -> gone.missing().why())
+                .map(gone -> gone.note().why())
                 .findFirst();
     }
 
@@ -74,8 +74,7 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
         return ids(
                 node,
                 all.stream()
-                        .filter(gone ->
-                                gone.isDown() && gone.missing().absence().keepsClaim()));
+                        .filter(gone -> gone.isDown() && gone.note().reason().keepsClaim()));
     }
 
     /** Returns the {@link RouteClaimKey#id} of each name of the node that an operator has to fix or to forget. */
@@ -92,7 +91,7 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
     /** Returns the services of which a container has crashed, and does not run now. */
     public Set<String> crashed() {
         return all.stream()
-                .filter(gone -> gone.isFault() && gone.missing().absence() == GoneReason.CRASHED)
+                .filter(gone -> gone.isFault() && gone.note().reason() == GoneReason.CRASHED)
                 .map(gone -> gone.service().value())
                 .collect(Collectors.toSet());
     }
@@ -119,8 +118,8 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
 
     private static Optional<Cause> outage(List<GoneService> copies, Instant now) {
         return copies.stream()
-                .filter(gone -> gone.missing().absence() != GoneReason.NODE_DEAD && !gone.drained())
-                .filter(gone -> gone.missing().absence() != GoneReason.STOPPING)
+                .filter(gone -> gone.note().reason() != GoneReason.NODE_DEAD && !gone.drained())
+                .filter(gone -> gone.note().reason() != GoneReason.STOPPING)
                 .findFirst()
                 .map(first -> Cause.ofOutage(
                         CauseKind.GONE,
@@ -133,18 +132,18 @@ public record GoneServices(List<GoneService> all, Set<NodeName> dead, Set<NodeNa
     }
 
     private static String remedy(GoneService gone) {
-        String container = gone.missing().container();
+        String container = gone.note().container();
         String forget = "'outrider forget " + gone.service() + "'";
-        if (gone.missing().isStarting()) {
+        if (gone.note().isStarting()) {
             return "On " + gone.node() + ", 'docker logs " + container + "' shows its startup progress.";
         }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget
-                    + (gone.missing().absence().keepsClaim()
+                    + (gone.note().reason().keepsClaim()
                             ? "."
                             : ", or wait until Outrider forgets it after ten" + " minutes.");
         }
-        String next = gone.missing().absence() == GoneReason.WITHOUT_ROUTER
+        String next = gone.note().reason() == GoneReason.WITHOUT_ROUTER
                 ? "'docker inspect " + container + "' and Traefik's log"
                 : "'docker logs " + container + "', then 'docker start " + container + "'";
         return "On " + gone.node() + ", read " + next + ". If it is gone on purpose: 'docker rm " + container + "', or "

@@ -26,58 +26,58 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param own the claims of this node, gone or not
  */
 public record GoneServicesResult(
-        GoneNotes notes, GoneServices names, Set<ServiceName> served, List<RouteClaimOutcome> own) {
+        GoneNotes notes, GoneServices goneServices, Set<ServiceName> served, List<RouteClaimOutcome> own) {
 
     private static final int MAX_NAME = 253;
 
     /**
      * What the routing has decided.
      *
-     * @param offered the claims of all nodes
+     * @param claims the claims of all nodes
      * @param dead the dead nodes, each with the time at which it was last known to be alive
      * @param forbidden tells whether services.yaml or a node's name keeps a host from a node
      * @param taken the names of all services
      */
     public record Input(
             NodeName self,
-            List<RouteClaimOutcome> offered,
+            List<RouteClaimOutcome> claims,
             Map<NodeName, Instant> dead,
             Set<NodeName> unanswered,
             BiPredicate<NodeName, String> forbidden,
             Set<ServiceName> taken,
             Set<DrainTarget> drained) {}
 
-    private record Lost(NodeName node, GoneNote missing) {}
+    private record Lost(NodeName node, GoneNote note) {}
 
     /**
      * Judges the gone names in the notes, and the names of the dead nodes.
      *
      * @param before the names that were gone at the last decision
      */
-    public static GoneServicesResult of(Input fleet, GoneNotes notes, GoneServices before, Instant now) {
-        Map<String, RouteClaimOutcome> offers = fleet.offered().stream()
+    public static GoneServicesResult of(Input input, GoneNotes notes, GoneServices before, Instant now) {
+        Map<String, RouteClaimOutcome> outcomes = input.claims().stream()
                 .collect(Collectors.toMap(
                         RouteClaimOutcome::copy,
                         copy -> copy,
                         (one, other) -> one.claim().runs() ? one : other));
-        Map<String, Lost> lost = lost(fleet, offers, notes, now);
+        Map<String, Lost> lost = lost(input, outcomes, notes, now);
         Set<String> wereGone = before.all().stream().map(GoneService::copy).collect(Collectors.toSet());
         GoneNotes settled = notes.settled(
-                lost.keySet(), note -> note.node().equals(fleet.self()) || wereGone.contains(note.copy()), now);
+                lost.keySet(), note -> note.node().equals(input.self()) || wereGone.contains(note.copy()), now);
         Set<String> covered = settled.covered();
         Map<String, ServiceName> ofCopies = new HashMap<>();
-        fleet.offered()
+        input.claims()
                 .forEach(copy -> copy.service()
                         .ifPresent(service -> ofCopies.putIfAbsent(copy.claim().id(), service)));
-        List<RouteClaimOutcome> serving = offers.values().stream()
+        List<RouteClaimOutcome> serving = outcomes.values().stream()
                 .filter(copy -> copy.claim().runs() && !copy.refused() && !lost.containsKey(copy.copy()))
                 .toList();
         ServingContainers served = ServingContainers.of(serving);
         List<GoneService> all = lost.entrySet().stream()
                 .map(one -> judged(
-                        fleet,
+                        input,
                         one.getValue(),
-                        Optional.ofNullable(offers.get(one.getKey())),
+                        Optional.ofNullable(outcomes.get(one.getKey())),
                         served,
                         ofCopies,
                         covered.contains(one.getKey())))
@@ -85,93 +85,93 @@ public record GoneServicesResult(
                 .toList();
         return new GoneServicesResult(
                 settled,
-                new GoneServices(all, fleet.dead().keySet(), fleet.unanswered()),
+                new GoneServices(all, input.dead().keySet(), input.unanswered()),
                 served.services(),
-                fleet.offered().stream()
-                        .filter(copy -> copy.claim().node().equals(fleet.self()))
+                input.claims().stream()
+                        .filter(copy -> copy.claim().node().equals(input.self()))
                         .toList());
     }
 
     private static Map<String, Lost> lost(
-            Input fleet, Map<String, RouteClaimOutcome> offers, GoneNotes notes, Instant now) {
+            Input input, Map<String, RouteClaimOutcome> outcomes, GoneNotes notes, Instant now) {
         Map<String, Lost> lost = new HashMap<>();
-        BiConsumer<NodeName, GoneNote> add = (node, missing) -> {
-            String copy = GoneService.copyOf(node, missing.key().id());
+        BiConsumer<NodeName, GoneNote> add = (node, note) -> {
+            String copy = GoneService.copyOf(node, note.key().id());
             if (!hasLapsed(
-                    missing, Optional.ofNullable(offers.get(copy)), fleet.dead().containsKey(node), now)) {
-                lost.put(copy, new Lost(node, missing));
+                    note, Optional.ofNullable(outcomes.get(copy)), input.dead().containsKey(node), now)) {
+                lost.put(copy, new Lost(node, note));
             }
         };
-        offers.values().stream()
+        outcomes.values().stream()
                 .map(RouteClaimOutcome::claim)
-                .forEach(claim -> untold(claim, fleet.dead()).ifPresent(missing -> add.accept(claim.node(), missing)));
-        notes.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
+                .forEach(claim -> unreported(claim, input.dead()).ifPresent(note -> add.accept(claim.node(), note)));
+        notes.byNode().forEach((node, names) -> names.forEach(note -> add.accept(node, note)));
         return lost;
     }
 
     /** A name of which Docker cannot tell ends with its service, even if its node is out of reach. */
-    private static boolean hasLapsed(GoneNote missing, Optional<RouteClaimOutcome> offer, boolean dead, Instant now) {
-        boolean inService = offer.filter(
+    private static boolean hasLapsed(GoneNote note, Optional<RouteClaimOutcome> outcome, boolean dead, Instant now) {
+        boolean inService = outcome.filter(
                         copy -> copy.claim().runs() ? !dead : copy.claim().source() == RouteClaim.Source.OUTRIDER)
                 .isPresent();
-        return missing.absence() == GoneReason.UNKNOWN
-                && StoppedContainerClaimRetention.isOver(missing.since(), now)
+        return note.reason() == GoneReason.UNKNOWN
+                && StoppedContainerClaimRetention.isOver(note.since(), now)
                 && !inService;
     }
 
     /**
      * Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release.
      */
-    private static Optional<GoneNote> untold(RouteClaim offer, Map<NodeName, Instant> dead) {
-        if (offer.gone().isPresent()) {
+    private static Optional<GoneNote> unreported(RouteClaim claim, Map<NodeName, Instant> dead) {
+        if (claim.gone().isPresent()) {
             return Optional.of(new GoneNote(
-                    RouteClaimKey.of(offer),
+                    RouteClaimKey.of(claim),
                     GoneReason.UNKNOWN,
-                    offer.gone().get(),
+                    claim.gone().get(),
                     "its container is gone, and its node reports no reason",
                     ""));
         }
-        String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
-        return Optional.ofNullable(dead.get(offer.node()))
-                .map(alive -> new GoneNote(RouteClaimKey.of(offer), GoneReason.NODE_DEAD, alive, why, ""));
+        String why = claim.node() + " is dead: neither its Outrider nor its proxy answers";
+        return Optional.ofNullable(dead.get(claim.node()))
+                .map(alive -> new GoneNote(RouteClaimKey.of(claim), GoneReason.NODE_DEAD, alive, why, ""));
     }
 
     private static GoneService judged(
-            Input fleet,
+            Input input,
             Lost lost,
-            Optional<RouteClaimOutcome> offer,
+            Optional<RouteClaimOutcome> outcome,
             ServingContainers served,
             Map<String, ServiceName> ofCopies,
             boolean forgotten) {
-        RouteClaimKey key = lost.missing().key();
+        RouteClaimKey key = lost.note().key();
         Optional<ServiceName> own =
-                offer.flatMap(RouteClaimOutcome::service).or(() -> Optional.ofNullable(ofCopies.get(key.id())));
-        boolean replaced = offer.filter(RouteClaimOutcome::refused).isPresent()
-                || (key.hasHost() && fleet.forbidden().test(lost.node(), key.host()))
-                || served.replace(key, offer)
+                outcome.flatMap(RouteClaimOutcome::service).or(() -> Optional.ofNullable(ofCopies.get(key.id())));
+        boolean replaced = outcome.filter(RouteClaimOutcome::refused).isPresent()
+                || (key.hasHost() && input.forbidden().test(lost.node(), key.host()))
+                || served.replace(key, outcome)
                 || own.filter(served.services()::contains).isPresent();
-        ServiceName service = own.orElseGet(() -> names(key, offer)
-                .filter(free -> replaced || !fleet.taken().contains(free))
+        ServiceName service = own.orElseGet(() -> names(key, outcome)
+                .filter(free -> replaced || !input.taken().contains(free))
                 .findFirst()
                 .orElseGet(() -> named(key.host() + "_" + lost.node())));
-        boolean drained = fleet.drained().stream().anyMatch(target -> switch (target) {
+        boolean drained = input.drained().stream().anyMatch(target -> switch (target) {
             case DrainTarget.OfNode _ -> target.equals(new DrainTarget.OfNode(lost.node()));
             case DrainTarget.OfService _ -> target.equals(new DrainTarget.OfService(service));
             case DrainTarget.OfBackend of -> of.backend().service().equals(service);
         });
-        return new GoneService(lost.node(), lost.missing(), service, replaced, forgotten, drained);
+        return new GoneService(lost.node(), lost.note(), service, replaced, forgotten, drained);
     }
 
     /** Returns the names that the service of a copy would have, the preferred one first. */
-    private static Stream<ServiceName> names(RouteClaimKey key, Optional<RouteClaimOutcome> offer) {
+    private static Stream<ServiceName> names(RouteClaimKey key, Optional<RouteClaimOutcome> outcome) {
         ServiceName host = named(key.host());
         return switch (key.kind()) {
-            case PASSED -> key.sniName().serviceNames().stream();
+            case PASSED -> key.passthroughName().serviceNames().stream();
             case OWN_LABEL -> Stream.of(host, named(key.host() + "-" + key.port()));
             case ROUTE -> {
                 ServiceName withRouter = named(key.host() + "_"
-                        + key.asker().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
-                yield offer.map(RouteClaimOutcome::whole).orElse(true)
+                        + key.requester().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
+                yield outcome.map(RouteClaimOutcome::whole).orElse(true)
                         ? Stream.of(host, withRouter)
                         : Stream.of(withRouter);
             }

@@ -10,9 +10,9 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  *
  * @param host a host name, or the name of a container with {@code outrider.tcp}
  * @param port the port of a passthrough name or of {@code outrider.tcp}; else 0
- * @param asker the router with its provider, or the {@link RouteClaim#id} of a label of Outrider's
+ * @param requester the router with its provider, or the {@link RouteClaim#id} of a label of Outrider's
  */
-public record RouteClaimKey(Kind kind, String host, int port, String asker) {
+public record RouteClaimKey(Kind kind, String host, int port, String requester) {
 
     /** The kinds of label. */
     public enum Kind implements LowerCaseEnum {
@@ -22,23 +22,23 @@ public record RouteClaimKey(Kind kind, String host, int port, String asker) {
     }
 
     public static RouteClaimKey of(RouteClaim claim) {
-        String name = claim.asker().name();
+        String name = claim.requester().name();
         String host = claim.hasHost() ? claim.host().text() : name;
         return claim.source() == RouteClaim.Source.OUTRIDER
                 ? new RouteClaimKey(Kind.OWN_LABEL, host, claim.port(), claim.id())
-                : new RouteClaimKey(claim.isPassed() ? Kind.PASSED : Kind.ROUTE, host, claim.port(), name);
+                : new RouteClaimKey(claim.isPassthrough() ? Kind.PASSED : Kind.ROUTE, host, claim.port(), name);
     }
 
     /** Returns the {@link RouteClaim#id} of its claim. */
     public String id() {
         return switch (kind) {
-            case ROUTE -> host + " " + asker;
-            case PASSED -> sniName().toString();
-            case OWN_LABEL -> asker;
+            case ROUTE -> host + " " + requester;
+            case PASSED -> passthroughName().toString();
+            case OWN_LABEL -> requester;
         };
     }
 
-    PassthroughName sniName() {
+    PassthroughName passthroughName() {
         return new PassthroughName(host, port);
     }
 
@@ -49,6 +49,6 @@ public record RouteClaimKey(Kind kind, String host, int port, String asker) {
 
     /** Returns true if a container's label asks for the name, and not a file of Traefik. */
     public boolean isOfDocker() {
-        return kind == Kind.OWN_LABEL || asker.endsWith("@" + LabelConfigParser.PROVIDER);
+        return kind == Kind.OWN_LABEL || requester.endsWith("@" + LabelConfigParser.PROVIDER);
     }
 }

@@ -29,16 +29,16 @@ record ServingContainers(Map<String, List<RouteClaimOutcome>> byPlace, Set<Servi
     /**
      * Returns true if another container takes what the gone one has served.
      *
-     * @param offer the gone container's claim; empty if its node has dropped it
+     * @param outcome the gone container's claim; empty if its node has dropped it
      */
-    boolean replace(RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
-        return byPlace.getOrDefault(place(gone), List.of()).stream().anyMatch(other -> replaces(other, gone, offer));
+    boolean replace(RouteClaimKey gone, Optional<RouteClaimOutcome> outcome) {
+        return byPlace.getOrDefault(place(gone), List.of()).stream().anyMatch(other -> replaces(other, gone, outcome));
     }
 
     /** A container for the whole host does not replace one for a path, whose clients want another application. */
-    private static boolean replaces(RouteClaimOutcome other, RouteClaimKey gone, Optional<RouteClaimOutcome> offer) {
+    private static boolean replaces(RouteClaimOutcome other, RouteClaimKey gone, Optional<RouteClaimOutcome> outcome) {
         if (gone.kind() == RouteClaimKey.Kind.ROUTE && other.name().kind() == RouteClaimKey.Kind.ROUTE) {
-            return offer.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
+            return outcome.map(own -> own.claim().hasRuleOf(other.claim()) || (own.whole() && other.whole()))
                     .orElseGet(() -> other.whole() || other.name().equals(gone));
         }
         return port(gone) == port(other.name());

@@ -17,7 +17,7 @@ public record ApplicationId(String name, Optional<String> project) {
     }
 
     public static ApplicationId of(RouteClaim claim) {
-        return new ApplicationId(claim.asker().name(), claim.asker().project());
+        return new ApplicationId(claim.requester().name(), claim.requester().project());
     }
 
     ApplicationId inAnyProject() {

@@ -16,7 +16,7 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
         SERVED_TOO
     }
 
-    boolean says(Kind desired, ClaimedPlace at, HolderCandidate candidate) {
-        return kind == desired && place.equals(at) && id.covers(candidate.id());
+    boolean says(Kind expected, ClaimedPlace at, HolderCandidate candidate) {
+        return kind == expected && place.equals(at) && id.covers(candidate.id());
     }
 }

@@ -9,33 +9,33 @@ import java.util.stream.Stream;
  *
  * @param before the stored holders of the last decision
  */
-record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
+record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
 
     /** Returns the notes of all nodes. */
     List<CandidateContainerStatus> all() {
         return Stream.concat(
-                        now.stored().notes().stream().filter(this::stays),
-                        now.holders().flatMap(this::added))
+                        step.stored().notes().stream().filter(this::stays),
+                        step.holders().flatMap(this::added))
                 .distinct()
                 .sorted(Comparator.comparing(CandidateContainerStatus::toString))
                 .toList();
     }
 
     private boolean stays(CandidateContainerStatus note) {
-        if (!note.id().node().equals(now.fleet().self()) || !now.candidates().knowsOwn(note.place())) {
+        if (!note.id().node().equals(step.fleet().self()) || !step.candidates().knowsOwn(note.place())) {
             return true;
         }
-        HolderRecord holder = now.stored().holders().get(note.place());
+        HolderRecord holder = step.stored().holders().get(note.place());
         if (holder == null) {
             return false;
         }
         boolean holds = holder.id().covers(note.id());
         return switch (note.kind()) {
             case RUNS -> false;
-            case REFUSED -> !holds && !now.candidates().hasLeft(holder, note.id());
+            case REFUSED -> !holds && !step.candidates().hasLeft(holder, note.id());
             case SERVED_TOO ->
-                (!holds || now.stored().isUnsure())
-                        && now.candidates()
+                (!holds || step.stored().isUnsure())
+                        && step.candidates()
                                 .at(note.place())
                                 .anyMatch(candidate ->
                                         candidate.exists() && note.id().covers(candidate.id()));
@@ -43,9 +43,9 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
     }
 
     private Stream<CandidateContainerStatus> added(HolderRecord holder) {
-        return now.candidates()
+        return step.candidates()
                 .at(holder.place())
-                .filter(candidate -> candidate.node().equals(now.fleet().self()))
+                .filter(candidate -> candidate.node().equals(step.fleet().self()))
                 .flatMap(own -> Stream.of(CandidateContainerStatus.Kind.values())
                         .filter(kind -> applies(kind, holder, own))
                         .map(kind -> new CandidateContainerStatus(kind, holder.place(), own.id())));
@@ -55,10 +55,10 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
         return switch (kind) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
-            case REFUSED -> own.runs() && now.candidates().isRival(holder, own) && isUnrecorded(holder, own);
+            case REFUSED -> own.runs() && step.candidates().isRival(holder, own) && isUnrecorded(holder, own);
             case SERVED_TOO ->
-                holder.standing() == HolderRecord.Standing.HOLDS
-                        && (now.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
+                holder.state() == HolderRecord.State.HOLDS
+                        && (step.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
         };
     }
 
@@ -67,24 +67,24 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep now) {
      * removed.
      */
     private boolean isUnrecorded(HolderRecord holder, HolderCandidate own) {
-        return holder.standing() == HolderRecord.Standing.HOLDS
-                ? now.fleet().hasAskedAll()
-                        && !now.stored().waits()
-                        && !now.fleet().hears(holder.node())
-                : now.candidates().waitsForACopy(holder, own);
+        return holder.state() == HolderRecord.State.HOLDS
+                ? step.fleet().hasAskedAll()
+                        && !step.stored().waits()
+                        && !step.fleet().hears(holder.node())
+                : step.candidates().waitsForACopy(holder, own);
     }
 
     /** Two holders of one term have begun without knowing of each other, even if a boot has come between. */
     private boolean wasServed(HolderRecord holder, HolderCandidate own) {
         HolderRecord last = before.holders().get(own.place());
         return last != null
-                && last.standing() == HolderRecord.Standing.HOLDS
+                && last.state() == HolderRecord.State.HOLDS
                 && last.is(own)
                 && ((own.runs() && !before.waits()) || (last.isAgreed() && last.term() == holder.term()));
     }
 
     /** This is noted in advance, since the node may boot again before it hears of another holder. */
     private boolean isServedAlone(HolderRecord holder, HolderCandidate own) {
-        return own.runs() && holder.copyPolicy().isSingle() && !now.stored().waits() && now.isAlone();
+        return own.runs() && holder.copyPolicy().isSingle() && !step.stored().waits() && step.isAlone();
     }
 }

@@ -6,9 +6,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
 /**
- * The stored place of one claim in the line for its host name. Of rivals that access control and priorities do not tell apart,
- * the first holds the name. Like a {@link HolderRecord}, every node keeps it and tells it on, and the higher term is
- * right. Immutable.
+ * The stored place of one claim in the line for its host name. Of rivals that access control and priorities do not tell
+ * apart, the first holds the name. Like a {@link HolderRecord}, every node keeps it and tells it on, and the higher
+ * term is right. Immutable.
  *
  * @param term counts the ranks that the claim has had; 0 until its own node has heard the peers and confirmed it
  * @param since the earlier one goes first. It has the form of a time, since nodes of earlier releases read it as the

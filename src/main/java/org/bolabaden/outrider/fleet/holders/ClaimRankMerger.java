@@ -61,7 +61,7 @@ public record ClaimRankMerger(
             for (RouteClaim claim : line) {
                 ClaimRank.Of id = new ClaimRank.Of(claim);
                 // A passthrough name leaves the report while it is stopped, so it needs a rank even without a rival.
-                if (ordered || known.containsKey(id) || (claim.isPassed() && isOwn(id))) {
+                if (ordered || known.containsKey(id) || (claim.isPassthrough() && isOwn(id))) {
                     all.put(id, rank(claim, line, known));
                 }
             }
@@ -97,19 +97,19 @@ public record ClaimRankMerger(
      * none.
      */
     private static String pool(RouteClaim claim) {
-        if (claim.isPassed() || claim.copyPolicy().takesTurns()) {
+        if (claim.isPassthrough() || claim.copyPolicy().takesTurns()) {
             return "";
         }
-        return claim.source() == RouteClaim.Source.OUTRIDER ? claim.id() : claim.application() + claim.guard();
+        return claim.source() == RouteClaim.Source.OUTRIDER ? claim.id() : claim.application() + claim.access();
     }
 
     private Map<ClaimRank.Of, ClaimRank> merged(List<ClaimRank> stored, Stream<ClaimRank> recalled) {
-        Stream<ClaimRank> told = fleet.peers().stream()
+        Stream<ClaimRank> reported = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.ranks().stream());
         Map<ClaimRank.Of, ClaimRank> all = new TreeMap<>(ClaimRank.Of.ORDER);
-        Stream.concat(stored.stream(), Stream.concat(told, recalled))
-                .filter(rank -> fleet.isMember(rank.claim().node()))
+        Stream.concat(stored.stream(), Stream.concat(reported, recalled))
+                .filter(rank -> fleet.isInFleet(rank.claim().node()))
                 .forEach(rank -> all.merge(rank.claim(), rank, ClaimRank::merge));
         // This node was taken for dead, and is the same machine.
         stored.stream()
@@ -121,10 +121,10 @@ public record ClaimRankMerger(
 
     private boolean hasLeft(ClaimRank.Of absent) {
         if (!isOwn(absent)) {
-            return isBelieved(absent.node());
+            return isTrusted(absent.node());
         }
         return !ownStopped.contains(absent.id())
-                && (isBelieved(absent.node())
+                && (isTrusted(absent.node())
                         || ownBefore.stream().anyMatch(old -> old.id().equals(absent.id())));
     }
 
@@ -139,7 +139,7 @@ public record ClaimRankMerger(
                     || (fleet.hasAskedAll() && fleet.peers().stream().anyMatch(fleet::hears));
             return confirms ? last.at(since) : new ClaimRank(id, 0, since, false);
         }
-        return isBelieved(claim.node()) ? last.at(claim.since()) : last;
+        return isTrusted(claim.node()) ? last.at(claim.since()) : last;
     }
 
     /**
@@ -166,7 +166,7 @@ public record ClaimRankMerger(
                 .map(ClaimRank::since);
     }
 
-    private boolean isBelieved(NodeName node) {
+    private boolean isTrusted(NodeName node) {
         return complete.contains(node) && fleet.speaksFor(node);
     }
 

@@ -18,22 +18,22 @@ public record FleetView(
         NodeName self,
         Set<NodeName> peers,
         Map<NodeName, String> addresses,
-        PeerHolderReports heard,
+        PeerHolderReports reports,
         Map<NodeName, Set<NodeName>> drained,
         boolean recovering) {
-    boolean isMember(NodeName node) {
+    boolean isInFleet(NodeName node) {
         return node.equals(self) || peers.contains(node);
     }
 
     boolean hears(NodeName node) {
-        return node.equals(self) || (peers.contains(node) && heard.answering().contains(node));
+        return node.equals(self) || (peers.contains(node) && reports.answering().contains(node));
     }
 
     /**
      * Returns true once each peer has answered or has failed to. Before that, this node's records may be out of date.
      */
     boolean hasAskedAll() {
-        return heard.overdue() || peers.stream().noneMatch(heard.pending()::contains);
+        return reports.overdue() || peers.stream().noneMatch(reports.pending()::contains);
     }
 
     /** Returns true once all peers have answered, or one that was not away itself, or the time is up. */
@@ -41,7 +41,7 @@ public record FleetView(
         boolean informed = peers.stream()
                 .anyMatch(peer ->
                         hears(peer) && report(peer).filter(HolderReport::unsure).isEmpty());
-        return heard.overdue()
+        return reports.overdue()
                 || (hasAskedAll() && (informed || silent().findAny().isEmpty()));
     }
 
@@ -56,7 +56,7 @@ public record FleetView(
     /** Returns true if the nodes that do not answer are enough to decide without this one. */
     boolean isOutnumbered() {
         return isMajority(peers.stream()
-                .filter(peer -> !hears(peer) && !heard.pending().contains(peer))
+                .filter(peer -> !hears(peer) && !reports.pending().contains(peer))
                 .count());
     }
 
@@ -90,7 +90,7 @@ public record FleetView(
     }
 
     boolean runsEarlierRelease(NodeName node) {
-        return heard.reports().containsKey(node) && report(node).isEmpty();
+        return reports.reports().containsKey(node) && report(node).isEmpty();
     }
 
     public List<NodeName> ofEarlierRelease() {
@@ -103,6 +103,6 @@ public record FleetView(
     }
 
     Optional<HolderReport> report(NodeName node) {
-        return heard.reports().getOrDefault(node, Optional.empty());
+        return reports.reports().getOrDefault(node, Optional.empty());
     }
 }

@@ -47,7 +47,7 @@ public record HolderCandidate(
         return claim.place();
     }
 
-    CopyPolicy copies() {
+    CopyPolicy copyPolicy() {
         return claim.copyPolicy();
     }
 
@@ -90,7 +90,7 @@ public record HolderCandidate(
     }
 
     /** Returns the id by which the later steps know its claim. That of a host name has no project. */
-    ApplicationCopyId offerId() {
+    ApplicationCopyId claimId() {
         return claim.hasHost() ? new ApplicationCopyId(node(), id.application().inAnyProject()) : id;
     }
 }

@@ -33,15 +33,15 @@ public record HolderCandidates(
         List<HolderCandidate> sorted = all.sorted(HolderCandidate.OLDEST_FIRST).toList();
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = new TreeMap<>();
         for (HolderCandidate candidate : sorted) {
-            Stream<ClaimedPlace> offered = sorted.stream()
-                    .filter(other ->
-                            (candidate.copies().isSingle() || other.copies().isSingle())
-                                    && candidate.hasRouter(other.place(), other.id()))
+            Stream<ClaimedPlace> claimed = sorted.stream()
+                    .filter(other -> (candidate.copyPolicy().isSingle()
+                                    || other.copyPolicy().isSingle())
+                            && candidate.hasRouter(other.place(), other.id()))
                     .map(HolderCandidate::place);
             Stream<ClaimedPlace> recorded = records.stream()
                     .filter(holder -> holder.copyPolicy().isSingle() && holder.hasRouterOf(candidate))
                     .map(HolderRecord::place);
-            Stream.concat(Stream.of(candidate.place()), Stream.concat(offered, recorded))
+            Stream.concat(Stream.of(candidate.place()), Stream.concat(claimed, recorded))
                     .distinct()
                     .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
                             .add(candidate));
@@ -78,22 +78,22 @@ public record HolderCandidates(
     }
 
     /** Returns the strictest word that the holder has had, or that a running copy has. */
-    CopyPolicy word(HolderRecord holder) {
+    CopyPolicy copyPolicy(HolderRecord holder) {
         return CopyPolicy.strictest(
-                        copiesOf(holder).filter(HolderCandidate::runs).map(HolderCandidate::copies))
+                        copiesOf(holder).filter(HolderCandidate::runs).map(HolderCandidate::copyPolicy))
                 .stricter(holder.copyPolicy());
     }
 
     /** Returns true for a container that does not share the holder's clients. */
     boolean isRival(HolderRecord holder, HolderCandidate candidate) {
         return !holder.is(candidate)
-                && (word(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(candidate)));
+                && (copyPolicy(holder).takesTurns() || (holder.place().isPort() && !holder.hasCopy(candidate)));
     }
 
     /** Returns true for another application, while a copy is left that serves in place of the holder. */
     boolean waitsForACopy(HolderRecord holder, HolderCandidate candidate) {
         return !holder.hasCopy(candidate)
-                && !word(holder).isSingle()
+                && !copyPolicy(holder).isSingle()
                 && copiesOf(holder).anyMatch(HolderCandidate::exists);
     }
 
@@ -124,7 +124,8 @@ public record HolderCandidates(
                 .filter(candidate -> candidate.isOf(oldest.id().application()))
                 .toList();
         return Stream.of(
-                        existing.stream().filter(candidate -> candidate.copies().isSingle()),
+                        existing.stream()
+                                .filter(candidate -> candidate.copyPolicy().isSingle()),
                         existing.stream()
                                 .filter(candidate ->
                                         candidate.lives() && copies.stream().allMatch(candidate::beganAfter)),

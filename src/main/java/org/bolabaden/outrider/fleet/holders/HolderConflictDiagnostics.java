@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** The causes for one holder whose rivals are refused, or whose record the peers have not confirmed. */
-record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Instant since) {
+record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant since) {
 
     Stream<Cause> all() {
         List<HolderCandidate> living = candidates()
@@ -18,19 +18,19 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
         if (living.isEmpty()) {
             return Stream.empty();
         }
-        if (decision.mayBeReplaced(holder) || holder.standing() == HolderRecord.Standing.UNDECIDED) {
-            return decision.fleet().hasAskedAll() ? Stream.of(waiting()) : Stream.empty();
+        if (step.mayBeReplaced(holder) || holder.state() == HolderRecord.State.UNDECIDED) {
+            return step.fleet().hasAskedAll() ? Stream.of(waiting()) : Stream.empty();
         }
         return living.stream()
                 .flatMap(candidate ->
-                        (decision.refuses(holder, candidate) ? refused(candidate) : served(candidate)).stream());
+                        (step.refuses(holder, candidate) ? refused(candidate) : served(candidate)).stream());
     }
 
     private Optional<Cause> refused(HolderCandidate candidate) {
-        if (candidates().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
+        if (candidates().noneMatch(other -> other.exists() && !step.refuses(holder, other))) {
             return Optional.of(down(candidate));
         }
-        if (decision.stored().hasNote(CandidateContainerStatus.Kind.SERVED_TOO, holder.place(), candidate)) {
+        if (step.stored().hasNote(CandidateContainerStatus.Kind.SERVED_TOO, holder.place(), candidate)) {
             return Optional.of(twoCopies(
                     candidate,
                     "received traffic before its node learned of the active copy, " + holder.id()
@@ -53,15 +53,16 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
     }
 
     private Optional<Cause> served(HolderCandidate candidate) {
-        if (decision.isAlone()
-                && candidate.node().equals(decision.fleet().self())
-                && (candidate.copies().isSingle() || decision.stored().knowledge() == StoredHolders.Knowledge.LOST)) {
+        if (step.isAlone()
+                && candidate.node().equals(step.fleet().self())
+                && (candidate.copyPolicy().isSingle() || step.stored().knowledge() == StoredHolders.Knowledge.LOST)) {
             return Optional.of(byOwnRecord());
         }
         return candidates()
-                .filter(other -> other.lives() && decision.refuses(holder, other))
-                .filter(other -> decision.holders()
-                        .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
+                .filter(other -> other.lives() && step.refuses(holder, other))
+                .filter(other -> step.holders()
+                        .anyMatch(otherHolder ->
+                                otherHolder.place().equals(other.place()) && !step.refuses(otherHolder, other)))
                 .findFirst()
                 .map(other -> twoCopies(
                         other,
@@ -74,9 +75,9 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 name() + " is down: the copy on " + candidate.node() + " is denied traffic",
-                words().state(),
+                text().description(),
                 "If " + candidate.id() + " has the data, remove any other copy"
-                        + (decision.canBeForgotten(holder) ? " and run " + words().forget() : "")
+                        + (step.canBeForgotten(holder) ? " and run " + text().forget() : "")
                         + ". If not, remove it and start " + holder.id() + ".",
                 since,
                 List.of(name()));
@@ -89,13 +90,13 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
                 "two copies of " + name() + " have served clients",
                 candidate.id() + " " + how,
                 "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
-                        + ", also run " + words().forget() + ".",
+                        + ", also run " + text().forget() + ".",
                 since,
                 List.of());
     }
 
     private Cause secondCopy(HolderCandidate candidate) {
-        String earlier = decision.fleet().ofEarlierRelease().stream()
+        String earlier = step.fleet().ofEarlierRelease().stream()
                 .findFirst()
                 .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
                 .orElse("");
@@ -103,9 +104,9 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
-                words().whyRefused(candidate) + earlier,
+                text().whyRefused(candidate) + earlier,
                 "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
-                        + holder.node() + ", or that node is lost, also run " + words().forget() + ".",
+                        + holder.node() + ", or that node is lost, also run " + text().forget() + ".",
                 since);
     }
 
@@ -138,14 +139,14 @@ record HolderConflictDiagnostics(HolderStep decision, HolderRecord holder, Insta
     }
 
     private Stream<HolderCandidate> candidates() {
-        return decision.candidates().at(holder.place());
+        return step.candidates().at(holder.place());
     }
 
-    private HolderText words() {
-        return new HolderText(decision, holder);
+    private HolderText text() {
+        return new HolderText(step, holder);
     }
 
     private String name() {
-        return words().name();
+        return text().name();
     }
 }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */
-public record HolderOutcome(Map<ClaimedPlace, Holding> byPlace) {
+public record HolderOutcome(Map<ClaimedPlace, Decision> byPlace) {
     /** The state in which no place has a holder. */
     public static final HolderOutcome NONE = new HolderOutcome(Map.of());
 
@@ -20,7 +20,7 @@ public record HolderOutcome(Map<ClaimedPlace, Holding> byPlace) {
      * @param turn empty if the copies are a pool, or each node goes by its own checks
      * @param order the nodes with a running copy, in the order in which they get the turn
      */
-    public record Holding(
+    public record Decision(
             CopyPolicy copyPolicy,
             String service,
             Map<ApplicationCopyId, Refused> refused,
@@ -34,11 +34,11 @@ public record HolderOutcome(Map<ClaimedPlace, Holding> byPlace) {
      */
     public record Refused(boolean secondCopy, String reason) {}
 
-    public Optional<Holding> at(ClaimedPlace place) {
+    public Optional<Decision> at(ClaimedPlace place) {
         return Optional.ofNullable(byPlace.get(place));
     }
 
     public Optional<Refused> refusal(ClaimedPlace place, ApplicationCopyId id) {
-        return at(place).map(holding -> holding.refused().get(id));
+        return at(place).map(decision -> decision.refused().get(id));
     }
 }

@@ -12,8 +12,9 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
- * The stored record of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with
- * the higher counters is right, so all nodes end with the same one, in whichever order they hear of them. Immutable.
+ * The stored record of who holds one place. Every node keeps it and tells it on. Of two records for a place the one
+ * with the higher counters is right, so all nodes end with the same one, in whichever order they hear of them.
+ * Immutable.
  *
  * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes
  *     over
@@ -28,19 +29,19 @@ public record HolderRecord(
         long revision,
         ApplicationCopyId id,
         CopyPolicy copyPolicy,
-        Standing standing,
+        State state,
         Set<ApplicationCopyId> refused,
         Names names,
         InTurn turn) {
     private static final Comparator<HolderRecord> BY_TERM = Comparator.comparingLong(HolderRecord::term)
-            .thenComparing(holder -> holder.standing != Standing.FORGOTTEN)
+            .thenComparing(holder -> holder.state != State.FORGOTTEN)
             .thenComparing(HolderRecord::node, Comparator.reverseOrder());
     private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(HolderRecord::revision)
-            .thenComparing(HolderRecord::standing, Comparator.reverseOrder())
+            .thenComparing(HolderRecord::state, Comparator.reverseOrder())
             .thenComparing(holder -> holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused());
 
     /** How firmly the place is held. */
-    public enum Standing implements LowerCaseEnum {
+    public enum State implements LowerCaseEnum {
         /** The container exists, whether it runs or not, and whether its node lives or not. */
         HOLDS,
         /** The container was removed on purpose, so a new one may take over. */
@@ -74,10 +75,9 @@ public record HolderRecord(
         refused = Set.copyOf(refused);
     }
 
-    static HolderRecord first(
-            ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copyPolicy, Standing standing) {
+    static HolderRecord first(ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copyPolicy, State state) {
         return new HolderRecord(
-                place, term, 0, id, copyPolicy, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
+                place, term, 0, id, copyPolicy, state, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
 
     public NodeName node() {
@@ -103,11 +103,11 @@ public record HolderRecord(
      * may be another program's by then.
      */
     boolean isServed() {
-        return standing == Standing.HOLDS || (standing == Standing.REMOVED && !place.isByOwnLabel());
+        return state == State.HOLDS || (state == State.REMOVED && !place.isByOwnLabel());
     }
 
     boolean hasEnded() {
-        return standing == Standing.REMOVED || standing == Standing.FORGOTTEN;
+        return state == State.REMOVED || state == State.FORGOTTEN;
     }
 
     /** A node has one router for a rule, whatever it is called. Its project counts only where the data does. */
@@ -125,7 +125,7 @@ public record HolderRecord(
 
     /** Returns the same record for another rule of the holder's router. */
     HolderRecord at(ClaimedPlace other) {
-        return new HolderRecord(other, term, revision, id, copyPolicy, standing, refused, names, turn);
+        return new HolderRecord(other, term, revision, id, copyPolicy, state, refused, names, turn);
     }
 
     /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
@@ -134,7 +134,7 @@ public record HolderRecord(
                 || candidate.isOf(id.application())
                 || (!place.isPort()
                         && copyPolicy.takesTurns()
-                        && candidate.copies().takesTurns());
+                        && candidate.copyPolicy().takesTurns());
     }
 
     /**
@@ -162,7 +162,7 @@ public record HolderRecord(
     }
 
     private HolderRecord with(InTurn next) {
-        return new HolderRecord(place, term, revision, id, copyPolicy, standing, refused, names, next);
+        return new HolderRecord(place, term, revision, id, copyPolicy, state, refused, names, next);
     }
 
     HolderRecord passingTurnTo(NodeName next) {
@@ -173,41 +173,40 @@ public record HolderRecord(
     HolderRecord confirmed(HolderCandidate own, String name, Set<ApplicationCopyId> rivals) {
         return revised(
                 own.id().application().project().isEmpty() && own.isOf(id.application()) ? id : own.id(),
-                own.copies(),
-                Standing.HOLDS,
+                own.copyPolicy(),
+                State.HOLDS,
                 rivals,
                 new Names(name, own.container().orElse(names.container())));
     }
 
     HolderRecord refusing(Set<ApplicationCopyId> rivals, boolean removed) {
-        return revised(id, copyPolicy, removed ? Standing.REMOVED : standing, rivals, names);
+        return revised(id, copyPolicy, removed ? State.REMOVED : state, rivals, names);
     }
 
     private HolderRecord revised(
-            ApplicationCopyId who, CopyPolicy word, Standing next, Set<ApplicationCopyId> others, Names name) {
-        return equals(new HolderRecord(place, term, revision, who, word, next, others, name, turn))
+            ApplicationCopyId who, CopyPolicy copyPolicy, State next, Set<ApplicationCopyId> others, Names name) {
+        return equals(new HolderRecord(place, term, revision, who, copyPolicy, next, others, name, turn))
                 ? this
-                : new HolderRecord(place, term, revision + 1, who, word, next, others, name, turn);
+                : new HolderRecord(place, term, revision + 1, who, copyPolicy, next, others, name, turn);
     }
 
     /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
     HolderRecord forgotten() {
-        return new HolderRecord(
-                place, Math.max(term, 1) + 1, 0, id, copyPolicy, Standing.FORGOTTEN, refused, names, turn);
+        return new HolderRecord(place, Math.max(term, 1) + 1, 0, id, copyPolicy, State.FORGOTTEN, refused, names, turn);
     }
 
     /** A holder that was not removed may come back with its old data, and is refused from now on. */
     HolderRecord succeededBy(HolderCandidate next, NodeName inTurn) {
         Set<ApplicationCopyId> rivals = Stream.concat(
-                        refused.stream(), Stream.of(id).filter(_ -> standing != Standing.REMOVED))
+                        refused.stream(), Stream.of(id).filter(_ -> state != State.REMOVED))
                 .filter(one -> !one.covers(next.id()))
                 .collect(Collectors.toSet());
         return new HolderRecord(
-                place, term + 1, 0, next.id(), next.copies(), Standing.HOLDS, rivals, names, new InTurn(inTurn, 0));
+                place, term + 1, 0, next.id(), next.copyPolicy(), State.HOLDS, rivals, names, new InTurn(inTurn, 0));
     }
 
     HolderRecord inNextTerm() {
-        return new HolderRecord(place, term + 1, 0, id, copyPolicy, standing, refused, names, turn);
+        return new HolderRecord(place, term + 1, 0, id, copyPolicy, state, refused, names, turn);
     }
 
     /** Returns the same record with other names for its nodes. */
@@ -219,7 +218,7 @@ public record HolderRecord(
                 revision,
                 id.renamed(name),
                 copyPolicy,
-                standing,
+                state,
                 refused.stream().map(one -> one.renamed(name)).collect(Collectors.toSet()),
                 names,
                 new InTurn(name.apply(turn.node()), turn.count()));

@@ -14,13 +14,13 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** Turns a decision on the holders into causes for the overview, and into events. */
-public record HolderReporter(HolderStep decision) {
+public record HolderReporter(HolderStep step) {
     /** Returns the causes, which begin at that time. */
     public Stream<Cause> causes(Instant since) {
-        return decision
+        return step
                 .holders()
                 .flatMap(holder -> Stream.concat(
-                        new HolderConflictDiagnostics(decision, holder, since).all(),
+                        new HolderConflictDiagnostics(step, holder, since).all(),
                         Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream())))
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
@@ -28,8 +28,8 @@ public record HolderReporter(HolderStep decision) {
     }
 
     private Optional<Cause> stuckTurn(HolderRecord holder, Instant since) {
-        TurnRules turns = decision.turns();
-        FleetView fleet = decision.fleet();
+        TurnRules turns = step.turns();
+        FleetView fleet = step.fleet();
         if (!turns.applyTo(holder)
                 || !fleet.hasAskedAll()
                 || (fleet.hearsMajority() && !turns.mayBeOutvoted(holder))
@@ -51,7 +51,7 @@ public record HolderReporter(HolderStep decision) {
     }
 
     private Cause refusal(HolderRecord holder, String why, Stream<NodeName> unheard, Instant since) {
-        String name = new HolderText(decision, holder).name();
+        String name = new HolderText(step, holder).name();
         String drains = unheard.map(node -> "'outrider drain " + node + "'").collect(Collectors.joining(" and "));
         return Cause.ofOutage(
                 CauseKind.TURN,
@@ -64,12 +64,12 @@ public record HolderReporter(HolderStep decision) {
     }
 
     private Optional<Cause> standIn(HolderRecord holder, Instant since) {
-        List<NodeName> nodes = decision.turns().order(holder).toList();
+        List<NodeName> nodes = step.turns().order(holder).toList();
         boolean tcp = holder.place().isPort() || holder.place().kind() == ClaimedPlace.Kind.PASSED;
-        if (!tcp || !decision.candidates().word(holder).standsIn() || nodes.size() < 2) {
+        if (!tcp || !step.candidates().copyPolicy(holder).standsIn() || nodes.size() < 2) {
             return Optional.empty();
         }
-        String name = new HolderText(decision, holder).name();
+        String name = new HolderText(step, holder).name();
         return Optional.of(new Cause(
                 CauseKind.STAND_IN,
                 name,
@@ -87,7 +87,7 @@ public record HolderReporter(HolderStep decision) {
 
     /** Returns an event for each holder and each turn that has changed since those records. */
     public Stream<Event> eventsSince(StoredHolders before) {
-        return decision.holders()
+        return step.holders()
                 .filter(HolderRecord::isAgreed)
                 .flatMap(holder -> Stream.ofNullable(before.holders().get(holder.place()))
                         .filter(last -> last.isAgreed() && !last.equals(holder))
@@ -95,9 +95,9 @@ public record HolderReporter(HolderStep decision) {
     }
 
     private Stream<Event> changes(HolderRecord last, HolderRecord holder) {
-        String name = new HolderText(decision, holder).name();
+        String name = new HolderText(step, holder).name();
         Stream.Builder<Event> events = Stream.builder();
-        boolean withinPool = !decision.candidates().word(holder).takesTurns()
+        boolean withinPool = !step.candidates().copyPolicy(holder).takesTurns()
                 && (!holder.place().isPort()
                         || last.id().application().matches(holder.id().application()));
         if (!last.id().covers(holder.id()) && !withinPool) {
@@ -107,7 +107,7 @@ public record HolderReporter(HolderStep decision) {
                     .reason(holder.id() + " holds " + holder.place() + ", after " + last.id()));
         }
         NodeName inTurn = holder.turn().node();
-        if (decision.turns().applyTo(holder) && !last.turn().node().equals(inTurn)) {
+        if (step.turns().applyTo(holder) && !last.turn().node().equals(inTurn)) {
             events.add(Event.info("turn_passed")
                     .service(name)
                     .change(last.turn().node().value(), inTurn.value())

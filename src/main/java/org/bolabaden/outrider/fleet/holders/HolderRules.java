@@ -46,7 +46,7 @@ record HolderRules(
                 .max(Comparator.comparingLong(HolderRecord::term))
                 .map(other -> other.at(place))
                 .or(() -> candidates.first(place).map(first -> recorded(place, first, known, inherited)))
-                .filter(first -> place.isPort() || candidates.word(first).takesTurns());
+                .filter(first -> place.isPort() || candidates.copyPolicy(first).takesTurns());
     }
 
     private HolderRecord recorded(
@@ -56,13 +56,13 @@ record HolderRules(
         boolean asked = fleet.hasAskedAll() && !stored.waits();
         boolean writes = asked && stored.hasHeardAPeer() && fleet.speaksFor(first.node()) && candidates.knowsOwn(place);
         HolderRecord holder =
-                HolderRecord.first(place, writes ? 1 : 0, id, first.copies(), HolderRecord.Standing.HOLDS);
+                HolderRecord.first(place, writes ? 1 : 0, id, first.copyPolicy(), HolderRecord.State.HOLDS);
         boolean early = inherited || (fleet.hasAskedAll() && stored.knowledge() != StoredHolders.Knowledge.LOST);
         return asked
                         || holder.equals(known.get(place))
-                        || (early && !candidates.word(holder).isSingle())
+                        || (early && !candidates.copyPolicy(holder).isSingle())
                 ? holder
-                : HolderRecord.first(place, 0, id, first.copies(), HolderRecord.Standing.UNDECIDED);
+                : HolderRecord.first(place, 0, id, first.copyPolicy(), HolderRecord.State.UNDECIDED);
     }
 
     /** A container that is a second copy at one place is so at a new one too, even if it asks for that one first. */
@@ -72,10 +72,10 @@ record HolderRules(
                 .flatMap(sibling -> Stream.ofNullable(known.get(sibling.place()))
                         .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
                         .filter(other -> !outranks(sibling, other))
-                        .filter(other -> other.standing() != HolderRecord.Standing.FORGOTTEN
+                        .filter(other -> other.state() != HolderRecord.State.FORGOTTEN
                                 && (!other.hasEnded() || wasRefused(other, sibling)))
                         .filter(other -> (other.hasCopy(sibling) || other.hasSingleProjectOf(sibling))
-                                && candidates.word(other).takesTurns()))
+                                && candidates.copyPolicy(other).takesTurns()))
                 .map(HolderRecord::node)
                 .findFirst()
                 .orElse(first.node());
@@ -87,17 +87,17 @@ record HolderRules(
             return holder;
         }
         List<NodeName> listed = candidates.listedFor(holder.place());
-        boolean givenUp = holder.standing() == HolderRecord.Standing.FORGOTTEN
-                || !(listed.isEmpty() || listed.contains(holder.node()));
-        HolderRecord told = !givenUp && fleet.speaksFor(holder.node()) ? withOwnNews(holder) : holder;
-        return (givenUp ? heir(told) : singleOfAPool(told).or(() -> newcomer(told)))
+        boolean givenUp =
+                holder.state() == HolderRecord.State.FORGOTTEN || !(listed.isEmpty() || listed.contains(holder.node()));
+        HolderRecord updated = !givenUp && fleet.speaksFor(holder.node()) ? withOwnChanges(holder) : holder;
+        return (givenUp ? heir(updated) : singleOfAPool(updated).or(() -> newcomer(updated)))
                 .filter(next -> fleet.speaksFor(next.node()) && !stored.waits())
-                .map(next -> told.succeededBy(next, inTurnAfter(told, next)))
-                .orElse(told);
+                .map(next -> updated.succeededBy(next, inTurnAfter(updated, next)))
+                .orElse(updated);
     }
 
     /** Traefik drops a router seconds after Docker has removed its container, so Docker's word counts. */
-    private HolderRecord withOwnNews(HolderRecord holder) {
+    private HolderRecord withOwnChanges(HolderRecord holder) {
         boolean own = holder.node().equals(fleet.self());
         Optional<HolderCandidate> running = candidates
                 .at(holder.place())
@@ -147,14 +147,14 @@ record HolderRules(
     }
 
     private boolean outranks(HolderCandidate candidate, HolderRecord holder) {
-        return candidate.copies().isSingle()
+        return candidate.copyPolicy().isSingle()
                 && holder.hasCopy(candidate)
                 && !holder.copyPolicy().takesTurns()
                 && holder.refused().stream().noneMatch(id -> id.covers(candidate.id()))
                 && candidates
                         .at(holder.place())
                         .filter(holder::is)
-                        .noneMatch(own -> own.copies().takesTurns());
+                        .noneMatch(own -> own.copyPolicy().takesTurns());
     }
 
     /** Returns who follows a removed holder: another copy of its pool, or a container that was never refused. */
@@ -183,7 +183,8 @@ record HolderRules(
                 candidates.at(holder.place()).filter(HolderCandidate::lives).toList();
         List<HolderCandidate> copies = living.stream().filter(holder::hasCopy).toList();
         List<HolderCandidate> among = copies.isEmpty() ? living : copies;
-        boolean single = among.stream().anyMatch(candidate -> candidate.copies().isSingle());
+        boolean single =
+                among.stream().anyMatch(candidate -> candidate.copyPolicy().isSingle());
         return among.stream()
                 .filter(candidate -> among.stream()
                         .allMatch(other -> single
@@ -198,7 +199,7 @@ record HolderRules(
     private NodeName inTurnAfter(HolderRecord holder, HolderCandidate next) {
         NodeName inTurn = holder.turn().node();
         boolean standsIn = holder.hasCopy(next)
-                && !next.copies().isSingle()
+                && !next.copyPolicy().isSingle()
                 && candidates
                         .copiesOf(holder)
                         .anyMatch(candidate ->

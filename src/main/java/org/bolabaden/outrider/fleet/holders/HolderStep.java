@@ -49,11 +49,11 @@ public record HolderStep(
             HolderCandidates candidates,
             Map<TurnEligibility.Of, TurnEligibility> checked,
             BiPredicate<ClaimedPlace, ApplicationCopyId> removedHere) {
-        StoredHolders heard = before.stored().hearing(fleet);
-        Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(heard.holders());
+        StoredHolders merged = before.stored().mergedWith(fleet);
+        Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(merged.holders());
         all.values()
                 .removeIf(holder -> !holder.isAgreed() && !candidates.byPlace().containsKey(holder.place()));
-        HolderRules rules = new HolderRules(heard, fleet, candidates, removedHere, before.names());
+        HolderRules rules = new HolderRules(merged, fleet, candidates, removedHere, before.names());
         boolean inherited = before.stored().knowledge() == StoredHolders.Knowledge.INHERITED;
         for (ClaimedPlace place : candidates.byPlace().keySet()) {
             HolderRecord known = all.get(place);
@@ -64,7 +64,7 @@ public record HolderStep(
         }
         if (fleet.hasAskedAll()) {
 
-            TurnRules turns = new TurnRules(fleet, candidates, checked, heard.hasReturned());
+            TurnRules turns = new TurnRules(fleet, candidates, checked, merged.hasReturned());
             all.replaceAll((_, holder) -> rules.after(holder));
             all.replaceAll((_, holder) -> turns.applyTo(holder) ? turns.after(holder) : holder);
         }
@@ -74,9 +74,9 @@ public record HolderStep(
                 .map(HolderRecord::place)
                 .toList()
                 .forEach(all::remove);
-        HolderStep decided = new HolderStep(heard.with(all, heard.notes()), fleet, candidates, checked);
+        HolderStep decided = new HolderStep(merged.with(all, merged.notes()), fleet, candidates, checked);
         return new HolderStep(
-                heard.with(all, new CandidateContainerStatusUpdater(before.stored(), decided).all()),
+                merged.with(all, new CandidateContainerStatusUpdater(before.stored(), decided).all()),
                 fleet,
                 candidates,
                 checked);
@@ -107,35 +107,35 @@ public record HolderStep(
         boolean unsure = stored.isUnsure();
         return agreed.isEmpty() && stored.ranks().isEmpty() && !unsure
                 ? HolderReport.EMPTY
-                : new HolderReport(agreed, stored.ranks(), stored.addresses(), turns().toTell(agreed), own, unsure);
+                : new HolderReport(agreed, stored.ranks(), stored.addresses(), turns().toReport(agreed), own, unsure);
     }
 
     /** Returns what follows for the services. */
     public HolderOutcome holderOutcome() {
         return new HolderOutcome(holders()
                 .filter(holder -> candidates.byPlace().containsKey(holder.place()))
-                .collect(Collectors.toMap(HolderRecord::place, this::holding)));
+                .collect(Collectors.toMap(HolderRecord::place, this::decisionOn)));
     }
 
-    private HolderOutcome.Holding holding(HolderRecord holder) {
+    private HolderOutcome.Decision decisionOn(HolderRecord holder) {
         Map<ApplicationCopyId, HolderOutcome.Refused> refused = new HashMap<>();
         candidates
                 .at(holder.place())
                 .filter(candidate -> refuses(holder, candidate))
                 .forEach(candidate -> refused.put(
-                        candidate.offerId(),
+                        candidate.claimId(),
                         new HolderOutcome.Refused(
-                                holder.hasCopy(candidate) && holder.standing() != HolderRecord.Standing.UNDECIDED,
+                                holder.hasCopy(candidate) && holder.state() != HolderRecord.State.UNDECIDED,
                                 new HolderText(this, holder).whyRefused(candidate))));
         // Traefik has one router for two projects of a node. It stays open while the holder is one of them.
         candidates
                 .at(holder.place())
                 .filter(candidate -> !refuses(holder, candidate))
-                .forEach(candidate -> refused.remove(candidate.offerId()));
-        CopyPolicy word = candidates.word(holder);
-        Optional<ServiceTurn> turn = turn(holder, word);
-        return new HolderOutcome.Holding(
-                word,
+                .forEach(candidate -> refused.remove(candidate.claimId()));
+        CopyPolicy copyPolicy = candidates.copyPolicy(holder);
+        Optional<ServiceTurn> turn = turn(holder, copyPolicy);
+        return new HolderOutcome.Decision(
+                copyPolicy,
                 holder.service(),
                 refused,
                 turn,
@@ -147,28 +147,28 @@ public record HolderStep(
      * priorities.
      */
     boolean refuses(HolderRecord holder, HolderCandidate candidate) {
-        if (candidates.word(holder).isSingle()) {
+        if (candidates.copyPolicy(holder).isSingle()) {
             return !holder.is(candidate)
                     || (!holder.isServed()
                             && (candidate.runs() || candidate.ended().isEmpty()));
         }
         return holder.place().isPort()
-                && (!holder.hasCopy(candidate) || holder.standing() == HolderRecord.Standing.UNDECIDED);
+                && (!holder.hasCopy(candidate) || holder.state() == HolderRecord.State.UNDECIDED);
     }
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
-    private Optional<ServiceTurn> turn(HolderRecord holder, CopyPolicy word) {
+    private Optional<ServiceTurn> turn(HolderRecord holder, CopyPolicy copyPolicy) {
         if (mayBeReplaced(holder)) {
             return Optional.of(ServiceTurn.none(HolderText.WAITS));
         }
-        if (word.isSingle()) {
+        if (copyPolicy.isSingle()) {
             return Optional.of(
                     holder.isServed()
                             ? new ServiceTurn(
                                     Optional.of(holder.node()),
                                     "",
                                     !fleet.peers().isEmpty())
-                            : ServiceTurn.none(new HolderText(this, holder).state()));
+                            : ServiceTurn.none(new HolderText(this, holder).description()));
         }
         if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
             return Optional.empty();
@@ -186,7 +186,7 @@ public record HolderStep(
     boolean mayBeReplaced(HolderRecord holder) {
         return stored.waits()
                 && (holder.place().isByOwnLabel() || holder.node().equals(fleet.self()))
-                && candidates.word(holder).isSingle();
+                && candidates.copyPolicy(holder).isSingle();
     }
 
     /**
@@ -198,9 +198,9 @@ public record HolderStep(
         return holder != null
                 && candidates
                         .at(place)
-                        .anyMatch(candidate -> candidate.offerId().equals(id)
+                        .anyMatch(candidate -> candidate.claimId().equals(id)
                                 && candidate.isStopped()
-                                && (candidates.word(holder).takesTurns() || refuses(holder, candidate)));
+                                && (candidates.copyPolicy(holder).takesTurns() || refuses(holder, candidate)));
     }
 
     /**
@@ -220,8 +220,8 @@ public record HolderStep(
     }
 
     boolean canBeForgotten(HolderRecord holder) {
-        boolean pool = !candidates.word(holder).takesTurns();
-        return switch (holder.standing()) {
+        boolean pool = !candidates.copyPolicy(holder).takesTurns();
+        return switch (holder.state()) {
             case HOLDS ->
                 candidates.copiesOf(holder).noneMatch(candidate -> candidate.lives() && (pool || holder.is(candidate)));
             case REMOVED -> candidates.at(holder.place()).anyMatch(HolderCandidate::exists);

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.holders;
 
 /** Describes one holder for the operator. */
-record HolderText(HolderStep decision, HolderRecord holder) {
+record HolderText(HolderStep step, HolderRecord holder) {
     static final String OUTVOTED = "the unreachable nodes may have activated another copy";
     static final String WAITS = "this node has just started, and waits for the others to report which copy"
             + " is active, for "
@@ -18,11 +18,10 @@ record HolderText(HolderStep decision, HolderRecord holder) {
     /** Returns the word for {@code outrider forget}: the name, or the port where several holders have had that name. */
     private String handle() {
         boolean shared = holder.place().isPort()
-                && decision.holders()
+                && step.holders()
                         .filter(other -> !other.equals(holder)
-                                && decision.candidates().byPlace().containsKey(other.place()))
-                        .anyMatch(
-                                other -> new HolderText(decision, other).name().equalsIgnoreCase(name()));
+                                && step.candidates().byPlace().containsKey(other.place()))
+                        .anyMatch(other -> new HolderText(step, other).name().equalsIgnoreCase(name()));
         return shared ? holder.place().detail() : name();
     }
 
@@ -35,9 +34,9 @@ record HolderText(HolderStep decision, HolderRecord holder) {
         return "'outrider forget " + handle() + "'";
     }
 
-    String state() {
+    String description() {
         String what = holder.place().isPort() ? "that port" : "that name";
-        return switch (holder.standing()) {
+        return switch (holder.state()) {
             case HOLDS -> holder.id() + " has " + what;
             case REMOVED ->
                 holder.id() + " served " + what
@@ -50,14 +49,14 @@ record HolderText(HolderStep decision, HolderRecord holder) {
     }
 
     String whyRefused(HolderCandidate candidate) {
-        if (decision.canBeForgotten(holder)) {
-            return state() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
+        if (step.canBeForgotten(holder)) {
+            return description() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
                     + " moves its traffic to a waiting container";
         }
-        if (holder.standing() != HolderRecord.Standing.HOLDS) {
-            return state();
+        if (holder.state() != HolderRecord.State.HOLDS) {
+            return description();
         }
-        return state()
+        return description()
                 + (holder.place().isPort() && !holder.hasCopy(candidate)
                         ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
                         : ", and the labels say outrider.copies=single");

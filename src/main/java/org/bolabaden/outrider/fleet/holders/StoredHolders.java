@@ -73,8 +73,8 @@ public record StoredHolders(
     }
 
     /** Returns a copy with the newest record that any peer has of each place. */
-    public StoredHolders hearing(FleetView fleet) {
-        Stream<HolderRecord> told = fleet.peers().stream()
+    public StoredHolders mergedWith(FleetView fleet) {
+        Stream<HolderRecord> reported = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.holdersAmong(fleet.addresses()))
                 .filter(HolderRecord::isAgreed);
@@ -88,7 +88,7 @@ public record StoredHolders(
         return new StoredHolders(
                 next,
                 waits && !joins && !fleet.endsTheWait(),
-                byPlace(Stream.concat(stored().holdersAmong(fleet.addresses()), told)),
+                byPlace(Stream.concat(stored().holdersAmong(fleet.addresses()), reported)),
                 noted.toList(),
                 ranks,
                 fleet.addresses());

@@ -26,7 +26,7 @@ record TurnRules(
         Map<TurnEligibility.Of, TurnEligibility> checked,
         boolean returned) {
     boolean applyTo(HolderRecord holder) {
-        return holder.isAgreed() && candidates.word(holder).standsIn();
+        return holder.isAgreed() && candidates.copyPolicy(holder).standsIn();
     }
 
     HolderRecord after(HolderRecord holder) {
@@ -51,7 +51,7 @@ record TurnRules(
     private boolean isAbandoned(HolderRecord holder) {
         NodeName present = holder.turn().node();
         return !fleet.hears(present)
-                && (!fleet.isMember(present) || fleet.isDrainedByAnother(present) || isDownForMost(holder, present));
+                && (!fleet.isInFleet(present) || fleet.isDrainedByAnother(present) || isDownForMost(holder, present));
     }
 
     /**
@@ -108,18 +108,18 @@ record TurnRules(
                                     ? TurnEligibility.DOWN
                                     : fleet.isDrained(node) ? TurnEligibility.DRAINED : TurnEligibility.UP);
         }
-        return told(node, holder, node).filter(_ -> fleet.hears(node)).orElse(TurnEligibility.DOWN);
+        return reportedBy(node, holder, node).filter(_ -> fleet.hears(node)).orElse(TurnEligibility.DOWN);
     }
 
     private boolean isDownForMost(HolderRecord holder, NodeName node) {
         return fleet.isMajority(Stream.concat(
                         Stream.of(seen(holder, node)),
-                        fleet.peers().stream().filter(fleet::hears).map(peer -> told(peer, holder, node)))
+                        fleet.peers().stream().filter(fleet::hears).map(peer -> reportedBy(peer, holder, node)))
                 .filter(TurnRules::isDown)
                 .count());
     }
 
-    private Optional<TurnEligibility> told(NodeName by, HolderRecord holder, NodeName node) {
+    private Optional<TurnEligibility> reportedBy(NodeName by, HolderRecord holder, NodeName node) {
         return fleet.report(by).map(report -> report.states().get(new TurnEligibility.Of(holder.place(), node)));
     }
 
@@ -168,7 +168,7 @@ record TurnRules(
     }
 
     /** Returns what the peers need to know of this node's checks. */
-    Map<TurnEligibility.Of, TurnEligibility> toTell(Collection<HolderRecord> holders) {
+    Map<TurnEligibility.Of, TurnEligibility> toReport(Collection<HolderRecord> holders) {
         Map<TurnEligibility.Of, TurnEligibility> states = new HashMap<>();
         holders.stream()
                 .filter(this::applyTo)

@@ -11,12 +11,15 @@ import java.util.List;
  * @param name the middleware's name without its provider
  */
 public record AccessMiddleware(String kind, String name) implements Comparable<AccessMiddleware> {
-    /** Stands among the access middlewares of an HTTPS route whose container is also reached by plain HTTP, without one of them. */
+    /**
+     * Stands among the access middlewares of an HTTPS route whose container is also reached by plain HTTP, without one
+     * of them.
+     */
     public static final AccessMiddleware BYPASSED_BY_PLAIN_HTTP = new AccessMiddleware("bypassed by plain HTTP", "");
 
     /** Returns the kinds, sorted, each as often as it occurs. */
-    public static List<String> kinds(List<AccessMiddleware> guards) {
-        return guards.stream().map(AccessMiddleware::kind).sorted().toList();
+    public static List<String> kinds(List<AccessMiddleware> middlewares) {
+        return middlewares.stream().map(AccessMiddleware::kind).sorted().toList();
     }
 
     @Override

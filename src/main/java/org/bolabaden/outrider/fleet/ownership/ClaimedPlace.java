@@ -40,7 +40,7 @@ public record ClaimedPlace(Kind kind, String host, String detail) implements Com
         return new ClaimedPlace(Kind.ROUTE, host, Integer.toHexString(rule.hashCode()));
     }
 
-    public static ClaimedPlace passed(String host, int port) {
+    public static ClaimedPlace passthrough(String host, int port) {
         return new ClaimedPlace(Kind.PASSED, host, String.valueOf(port));
     }
 

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
  *
  * <p>A container that was started after the node's last sign of life counts as a replacement, and always inherits the
  * host name. A container that was there before is another application that had lost the name. It inherits only a name
- * without access control: Outrider cannot compare two auth middlewares, and a node's death must not let in the clients that the node
- * refused.
+ * without access control: Outrider cannot compare two auth middlewares, and a node's death must not let in the clients
+ * that the node refused.
  *
  * @param claims the oldest first
  */
 record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
     /**
-     * Takes the host from each container on a dead node that a living container replaces. If the dead one had access control,
-     * containers that had lost the host to it before the node died stay refused.
+     * Takes the host from each container on a dead node that a living container replaces. If the dead one had access
+     * control, containers that had lost the host to it before the node died stay refused.
      */
     Stream<RejectedHostNameClaim> refusals() {
         return claims.stream()
@@ -34,7 +34,7 @@ record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
     }
 
     private Optional<RouteClaim> heir(RouteClaim dead) {
-        return living().filter(claim -> rescues(claim, dead) || (!dead.isGuarded() && claim.yieldsTo(dead)))
+        return living().filter(claim -> rescues(claim, dead) || (!dead.isProtected() && claim.yieldsTo(dead)))
                 .findFirst();
     }
 
@@ -44,16 +44,17 @@ record DeadNodeClaimTakeover(List<RouteClaim> claims, AbsentNodes nodes) {
      */
     private boolean rescues(RouteClaim claim, RouteClaim dead) {
         return isAfterDeath(claim, dead)
-                && (claim.competesWith(dead) || (claim.requests().all() && !dead.isGuarded()));
+                && (claim.competesWith(dead) || (claim.requests().all() && !dead.isProtected()));
     }
 
     /**
-     * Gives the host of a dead node's container to its replacement, {@code heir}. If the dead one had access control, the
-     * containers that had lost to it are refused too: they are older than the replacement, and would otherwise win the
-     * host.
+     * Gives the host of a dead node's container to its replacement, {@code heir}. If the dead one had access control,
+     * the containers that had lost to it are refused too: they are older than the replacement, and would otherwise win
+     * the host.
      */
     private Stream<RejectedHostNameClaim> passOn(RouteClaim dead, RouteClaim heir) {
-        Stream<RejectedHostNameClaim> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
+        Stream<RejectedHostNameClaim> keptOut = living().filter(
+                        claim -> dead.isProtected() && !isAfterDeath(claim, dead))
                 .filter(claim -> claim.yieldsTo(dead) && !claim.isCopyOf(heir))
                 .map(claim -> RejectedHostNameClaim.contested(claim, heir, nodes));
         return Stream.concat(Stream.of(RejectedHostNameClaim.replaced(dead, heir)), keptOut);

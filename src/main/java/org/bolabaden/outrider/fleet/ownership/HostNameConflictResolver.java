@@ -33,7 +33,7 @@ final class HostNameConflictResolver {
     HostNameOwnership decide() {
         firstOfItsKind().ifPresent(this::keepOneKind);
         refuse(new DeadNodeClaimTakeover(running(), nodes).refusals());
-        refuse(waitingForAGuardedOwner());
+        refuse(waitingForAProtectedOwner());
         List<List<RouteClaim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
@@ -51,13 +51,13 @@ final class HostNameConflictResolver {
     }
 
     /**
-     * Returns the oldest claim that still competes for the host. A stopped container with access control still competes, so
-     * that it does not lose the host during a restart.
+     * Returns the oldest claim that still competes for the host. A stopped container with access control still
+     * competes, so that it does not lose the host during a restart.
      */
     private Optional<RouteClaim> firstOfItsKind() {
         List<RouteClaim> running = running();
         return left.stream()
-                .filter(claim -> running.contains(claim) || (claim.isGuarded() && !isSucceeded(claim)))
+                .filter(claim -> running.contains(claim) || (claim.isProtected() && !isSucceeded(claim)))
                 .findFirst();
     }
 
@@ -86,10 +86,10 @@ final class HostNameConflictResolver {
      * restart, and that let in other clients. A container that started after it had gone is its replacement. They also
      * stay refused beside a copy or a protected replacement, which may be younger than they are.
      */
-    private Stream<RejectedHostNameClaim> waitingForAGuardedOwner() {
+    private Stream<RejectedHostNameClaim> waitingForAProtectedOwner() {
         return left.stream()
-                .filter(gone -> !gone.runs() && gone.isGuarded())
-                .filter(gone -> replacements(gone).allMatch(RouteClaim::isGuarded))
+                .filter(gone -> !gone.runs() && gone.isProtected())
+                .filter(gone -> replacements(gone).allMatch(RouteClaim::isProtected))
                 .flatMap(gone -> left.stream()
                         .filter(claim -> claim.runs() && !claim.node().equals(gone.node()))
                         .filter(claim -> RouteClaim.OLDEST_FIRST.compare(claim, gone) > 0)

@@ -25,20 +25,20 @@ public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHost
     }
 
     /**
-     * Returns the ages that a node's protected claims inherit. A copy or a replacement of a protected owner may be younger
-     * than a rival that had lost to that owner. It takes an age just above the rival's, so that the name stays protected
-     * when the owner is forgotten.
+     * Returns the ages that a node's protected claims inherit. A copy or a replacement of a protected owner may be
+     * younger than a rival that had lost to that owner. It takes an age just above the rival's, so that the name stays
+     * protected when the owner is forgotten.
      */
     public Map<RouteClaim, Instant> inheritedAges(NodeName node) {
         Map<RouteClaim, Instant> ages = new HashMap<>();
         for (RejectedHostNameClaim refusal : refused) {
             if (refusal.kind() == RejectedHostNameClaim.Kind.CONTESTED) {
-                refusal.holder().filter(RouteClaim::isGuarded).stream()
+                refusal.holder().filter(RouteClaim::isProtected).stream()
                         .flatMap(holder -> served.stream()
                                 .flatMap(List::stream)
                                 .filter(holder::hasRuleOf)
                                 .filter(heir -> heir.host().equals(holder.host())))
-                        .filter(heir -> heir.node().equals(node) && heir.runs() && heir.isGuarded())
+                        .filter(heir -> heir.node().equals(node) && heir.runs() && heir.isProtected())
                         .filter(heir -> !heir.letsInLike(refusal.claim())
                                 && RouteClaim.OLDEST_FIRST.compare(heir, refusal.claim()) > 0)
                         .forEach(heir -> ages.merge(

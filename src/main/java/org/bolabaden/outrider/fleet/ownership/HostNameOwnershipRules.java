@@ -24,9 +24,9 @@ import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim.Kind;
  *       ({@link HostNameConflictResolver}).
  * </ol>
  *
- * @param files the registry of services.yaml
+ * @param registry the registry of services.yaml
  */
-public record HostNameOwnershipRules(Registry files, AbsentNodes nodes) {
+public record HostNameOwnershipRules(Registry registry, AbsentNodes nodes) {
     /**
      * Decides the owners of all claimed hosts. The result depends neither on the order of the claims nor on the node
      * that asks.
@@ -51,8 +51,8 @@ public record HostNameOwnershipRules(Registry files, AbsentNodes nodes) {
 
     /** Whether services.yaml leaves the host to containers' labels. */
     public boolean isLeftToLabels(String host) {
-        return files.discovery().takes(host)
-                && files.services().values().stream()
+        return registry.discovery().takes(host)
+                && registry.services().values().stream()
                         .noneMatch(service -> service.section() == RegistrySection.HTTP && service.isCalled(host));
     }
 
@@ -71,7 +71,7 @@ public record HostNameOwnershipRules(Registry files, AbsentNodes nodes) {
             return Optional.of(RejectedHostNameClaim.of(
                     claim,
                     Kind.WRITTEN,
-                    files.discovery().isKeptByLabel(host)
+                    registry.discovery().isKeptByLabel(host)
                             ? "a container on this node keeps " + host
                                     + " to itself, by outrider.copies=this-node-only or outrider.enable=false"
                             : "services.yaml does not allow container labels to define " + host
@@ -87,7 +87,7 @@ public record HostNameOwnershipRules(Registry files, AbsentNodes nodes) {
                     + ", or add " + node + " to the host's nodes";
             return Optional.of(RejectedHostNameClaim.of(claim, Kind.NOT_LISTED, reason));
         }
-        return files.nodes().keySet().stream()
+        return registry.nodes().keySet().stream()
                 .filter(other ->
                         NodeSubdomainMatcher.namesBelowDomain(host, other) && !NodeSubdomainMatcher.names(host, node))
                 .findFirst()
@@ -100,7 +100,7 @@ public record HostNameOwnershipRules(Registry files, AbsentNodes nodes) {
     }
 
     private List<NodeName> listed(String host) {
-        return files.discovery().of(host).nodes();
+        return registry.discovery().of(host).nodes();
     }
 
     private static String names(List<NodeName> nodes) {

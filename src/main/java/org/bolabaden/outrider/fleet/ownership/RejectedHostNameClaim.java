@@ -34,7 +34,7 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
     }
 
     /** Refuses a container without access control the host that another node has for a protected passthrough name. */
-    public static RejectedHostNameClaim guarded(RouteClaim claim, NodeName holder) {
+    public static RejectedHostNameClaim byProtectedName(RouteClaim claim, NodeName holder) {
         return of(
                 claim,
                 Kind.GUARDED,
@@ -74,13 +74,13 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
     }
 
     private static String unlikeAccess(RouteClaim claim, RouteClaim holder) {
-        RouteClaim open = claim.isGuarded() ? holder : claim;
-        RouteClaim guarded = claim.isGuarded() ? claim : holder;
-        return open.isGuarded()
+        RouteClaim open = claim.isProtected() ? holder : claim;
+        RouteClaim restricted = claim.isProtected() ? claim : holder;
+        return open.isProtected()
                 ? "the copies of " + claim.host() + " on " + claim.description() + " and on " + holder.description()
                         + " differ in their access control: give both the same middleware labels, and run 'docker compose up -d'"
                 : "the copy of " + claim.host() + " on " + open.description() + " lets every client in, unlike that on "
-                        + guarded.description() + ": copy the middleware labels from " + guarded.node() + " to "
+                        + restricted.description() + ": copy the middleware labels from " + restricted.node() + " to "
                         + open.node() + ", and run 'docker compose up -d' there";
     }
 

@@ -30,9 +30,9 @@ public record RouteClaim(
         int port,
         NodeName node,
         String id,
-        Asker asker,
+        Requester requester,
         Requests requests,
-        Guard guard,
+        AccessControl access,
         CopyPolicy copyPolicy,
         Sharing sharing,
         Instant since,
@@ -72,14 +72,14 @@ public record RouteClaim(
      * @param project its Compose project, if its node tells that
      * @param application the labels' names for the container, for the user; copies have the same
      */
-    public record Asker(Source source, String name, Optional<String> project, String application) {
+    public record Requester(Source source, String name, Optional<String> project, String application) {
 
-        public static Asker router(Source source, String name, String application) {
-            return new Asker(source, name, Optional.empty(), application);
+        public static Requester router(Source source, String name, String application) {
+            return new Requester(source, name, Optional.empty(), application);
         }
 
-        public static Asker label(RegistrySection section, String name, Optional<String> project) {
-            return new Asker(Source.OUTRIDER, name, project, "the label outrider." + section.key());
+        public static Requester label(RegistrySection section, String name, Optional<String> project) {
+            return new Requester(Source.OUTRIDER, name, project, "the label outrider." + section.key());
         }
     }
 
@@ -104,28 +104,29 @@ public record RouteClaim(
      * @param byAddress whether its response may depend on the client's address
      * @param named its access middlewares other than address lists; empty too if its node's release does not name them
      */
-    public record Guard(
+    public record AccessControl(
             List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress, List<AccessMiddleware> named) {
-        public static final Guard NONE = new Guard(List.of(), AuthMiddlewarePresence.NONE, false);
+        public static final AccessControl NONE = new AccessControl(List.of(), AuthMiddlewarePresence.NONE, false);
 
         /**
          * The address list or the client certificates of a passthrough name. Only the rules for passthrough names
          * compare them.
          */
-        public static final Guard OF_CONNECTIONS = new Guard(List.of(), AuthMiddlewarePresence.NONE, true);
+        public static final AccessControl OF_CONNECTIONS =
+                new AccessControl(List.of(), AuthMiddlewarePresence.NONE, true);
 
         /** Creates the access control of a container whose node does not name its middlewares. */
-        public Guard(List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress) {
+        public AccessControl(List<String> allowed, AuthMiddlewarePresence middleware, boolean byAddress) {
             this(allowed, middleware, byAddress, List.of());
         }
 
         /**
-         * Describes the access control for the user, as a suffix: {@code , with authentication, behind staff (basicauth), for
-         * 10.0.0.0/8}.
+         * Describes the access control for the user, as a suffix: {@code , with authentication, behind staff
+         * (basicauth), for 10.0.0.0/8}.
          */
         public String description() {
             String names = named.stream()
-                    .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
+                    .filter(one -> !one.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
                     .map(AccessMiddleware::toString)
                     .collect(Collectors.joining(" and "));
             return (middleware == AuthMiddlewarePresence.LOGIN ? ", with authentication" : "")
@@ -139,7 +140,7 @@ public record RouteClaim(
         /**
          * Returns false if the two differ in their address lists, or in the kinds and numbers of their middlewares.
          */
-        public boolean letsInLike(Guard other) {
+        public boolean letsInLike(AccessControl other) {
             boolean bothNamed = isNamed() && other.isNamed();
             boolean sameKinds = bothNamed
                     ? AccessMiddleware.kinds(named).equals(AccessMiddleware.kinds(other.named))
@@ -156,17 +157,27 @@ public record RouteClaim(
     /** Returns a claim by {@code outrider.http} that no container is behind, to ask the rules for names about it. */
     static RouteClaim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
         ClaimedHost name = new ClaimedHost(host);
-        Asker label = Asker.label(RegistrySection.HTTP, host, Optional.empty());
+        Requester label = Requester.label(RegistrySection.HTTP, host, Optional.empty());
         return new RouteClaim(
-                name, 0, node, host, label, Requests.ALL, Guard.NONE, CopyPolicy.UNSAID, Sharing.SHARED, since, gone);
+                name,
+                0,
+                node,
+                host,
+                label,
+                Requests.ALL,
+                AccessControl.NONE,
+                CopyPolicy.UNSAID,
+                Sharing.SHARED,
+                since,
+                gone);
     }
 
     public Source source() {
-        return asker.source();
+        return requester.source();
     }
 
     public String application() {
-        return asker.application();
+        return requester.application();
     }
 
     public boolean hasHost() {
@@ -174,7 +185,7 @@ public record RouteClaim(
     }
 
     /** Returns true if other nodes cannot end the TLS of its connections. */
-    public boolean isPassed() {
+    public boolean isPassthrough() {
         return source() == Source.TCP_ROUTER || source() == Source.CLIENT_CERTIFICATE;
     }
 
@@ -186,7 +197,7 @@ public record RouteClaim(
         return switch (source()) {
             case TRAEFIK -> ClaimedPlace.route(host.text(), requests.rule());
             case OUTRIDER -> hasHost() ? ClaimedPlace.site(host.text()) : ClaimedPlace.port(port);
-            case TCP_ROUTER, CLIENT_CERTIFICATE -> ClaimedPlace.passed(host.text(), port);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> ClaimedPlace.passthrough(host.text(), port);
         };
     }
 
@@ -195,7 +206,7 @@ public record RouteClaim(
         Map<EntryPointScheme, Integer> priorities = new EnumMap<>(EntryPointScheme.class);
         Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
         Requests part = new Requests(requests.rule(), requests.all(), requests.whole(), priorities);
-        return new RouteClaim(host, port, node, id, asker, part, guard, copyPolicy, sharing, since, gone);
+        return new RouteClaim(host, port, node, id, requester, part, access, copyPolicy, sharing, since, gone);
     }
 
     public boolean serves(EntryPointScheme scheme) {
@@ -209,8 +220,8 @@ public record RouteClaim(
                 && Collections.disjoint(own, other.requests.priorities().keySet());
     }
 
-    public boolean isGuarded() {
-        return !guard.equals(Guard.NONE);
+    public boolean isProtected() {
+        return !access.equals(AccessControl.NONE);
     }
 
     public boolean runs() {
@@ -222,7 +233,8 @@ public record RouteClaim(
      * application names may differ.
      */
     boolean isCopyOf(RouteClaim other) {
-        boolean inTurn = copyPolicy.takesTurns() && other.copyPolicy.takesTurns() && isGuarded() == other.isGuarded();
+        boolean inTurn =
+                copyPolicy.takesTurns() && other.copyPolicy.takesTurns() && isProtected() == other.isProtected();
         return hasRuleOf(other) && letsInLike(other) && (application().equals(other.application()) || inTurn);
     }
 
@@ -231,7 +243,7 @@ public record RouteClaim(
     }
 
     boolean letsInLike(RouteClaim other) {
-        return guard.letsInLike(other.guard);
+        return access.letsInLike(other.access);
     }
 
     /**
@@ -273,6 +285,6 @@ public record RouteClaim(
 
     /** Describes the claim for the user: {@code node1 (router shop@docker)}. */
     public String description() {
-        return node + " (" + application() + guard.description() + ")";
+        return node + " (" + application() + access.description() + ")";
     }
 }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  */
 public record AlertDeliveryReport(String receiver, long ticket, List<Delivered> delivered) {
     /** A node reports no more faults than this for a receiver. Each node sends the others itself. */
-    public static final int MAX_PROBLEMS = 1_000;
+    public static final int MAX_FAULTS = 1_000;
 
     /** Joins the reports on two entries of {@code notify} that lead to the same place. */
     AlertDeliveryReport and(AlertDeliveryReport other) {
@@ -28,14 +28,14 @@ public record AlertDeliveryReport(String receiver, long ticket, List<Delivered> 
     /**
      * One fault of which the receiver knows.
      *
-     * @param problem a hash that is equal on all nodes that see the fault
+     * @param fault a hash that is equal on all nodes that see the fault
      * @param incident tells this occurrence from earlier ones without a clock; the faults of one root cause share it
      * @param level the level at which it was delivered
      * @param messages how often it was delivered, with the repetitions
      */
-    public record Delivered(String problem, String incident, Phase phase, Event.Level level, int messages) {
+    public record Delivered(String fault, String incident, Phase phase, Event.Level level, int messages) {
         public Delivered in(Phase next) {
-            return new Delivered(problem, incident, next, level, messages);
+            return new Delivered(fault, incident, next, level, messages);
         }
     }
 

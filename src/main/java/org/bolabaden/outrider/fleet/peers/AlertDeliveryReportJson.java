@@ -17,11 +17,7 @@ record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson>
             implements SkipIfInvalidRecord {
         static DeliveredJson of(AlertDeliveryReport.Delivered one) {
             return new DeliveredJson(
-                    one.problem(),
-                    one.incident(),
-                    one.phase().word(),
-                    one.level().word(),
-                    one.messages());
+                    one.fault(), one.incident(), one.phase().word(), one.level().word(), one.messages());
         }
 
         Optional<AlertDeliveryReport.Delivered> toDelivered() {
@@ -45,7 +41,7 @@ record AlertDeliveryReportJson(String receiver, long ticket, List<DeliveredJson>
                 receiver,
                 ticket,
                 delivered.stream()
-                        .limit(AlertDeliveryReport.MAX_PROBLEMS)
+                        .limit(AlertDeliveryReport.MAX_FAULTS)
                         .flatMap(one -> one.toDelivered().stream())
                         .toList());
     }

@@ -33,15 +33,16 @@ public record BackendsToRecheck(Set<BackendId> down, Set<BackendId> up) {
             Function<BackendId, Optional<BackendVerdict.Status>> own) {
         Set<BackendId> down = new HashSet<>();
         Set<BackendId> up = new HashSet<>();
-        for (Peer peer : after.members()) {
+        for (Peer peer : after.all()) {
             Map<BackendId, BackendVerdict.Status> was = notUp(before.of(peer.node()));
             Map<BackendId, BackendVerdict.Status> is = notUp(Optional.of(peer));
             if (was == is || !peer.up()) {
                 continue;
             }
             is.forEach((backend, status) -> {
-                boolean news = status == BackendVerdict.Status.DOWN && was.get(backend) != BackendVerdict.Status.DOWN;
-                if (news && assignment.observes(peer.node(), backend) && isHeld(own, backend, false)) {
+                boolean newlyDown =
+                        status == BackendVerdict.Status.DOWN && was.get(backend) != BackendVerdict.Status.DOWN;
+                if (newlyDown && assignment.observes(peer.node(), backend) && isHeld(own, backend, false)) {
                     down.add(backend);
                 }
             });
@@ -53,8 +54,8 @@ public record BackendsToRecheck(Set<BackendId> down, Set<BackendId> up) {
         return new BackendsToRecheck(down, up);
     }
 
-    private static Map<BackendId, BackendVerdict.Status> notUp(Optional<Peer> member) {
-        return member.flatMap(Peer::view).map(NodeReport::notUp).orElse(Map.of());
+    private static Map<BackendId, BackendVerdict.Status> notUp(Optional<Peer> peer) {
+        return peer.flatMap(Peer::lastReport).map(NodeReport::notUp).orElse(Map.of());
     }
 
     private static boolean isHeld(

@@ -64,7 +64,7 @@ final class EtcdClient {
     }
 
     /** Closes all connections to etcd. The next request opens new ones. */
-    void hangUp() {
+    void disconnect() {
         if (client != null) {
             client.close();
             client = null;
@@ -143,12 +143,14 @@ final class EtcdClient {
             RecordParser lines = RecordParser.newDelimited("\n").maxRecordSize(MAX_LINE);
             lines.handler(line -> read(line)
                     .ifPresentOrElse(
-                            said -> {
-                                said.path("result").path("events").forEach(event::handle);
+                            message -> {
+                                message.path("result").path("events").forEach(event::handle);
                                 // After an error or a compacted revision the stream has lost events, so the watch is
                                 // ended.
-                                if (said.has("error")
-                                        || said.path("result").path("canceled").asBoolean()) {
+                                if (message.has("error")
+                                        || message.path("result")
+                                                .path("canceled")
+                                                .asBoolean()) {
                                     response.request().reset();
                                 }
                             },
@@ -179,7 +181,7 @@ final class EtcdClient {
         RequestOptions request = VertxHttpClient.request(
                         HttpMethod.POST, URI.create(at.toString().replaceFirst("/+$", "") + path))
                 .putHeader("Content-Type", "application/json");
-        token.ifPresent(word -> request.putHeader("Authorization", word));
+        token.ifPresent(bearer -> request.putHeader("Authorization", bearer));
         return resolver.request(client(), request)
                 .compose(open -> open.send(Buffer.buffer(body.toString())))
                 .compose(response -> {
@@ -203,16 +205,16 @@ final class EtcdClient {
 
     private static String reason(Buffer body) {
         // A proxy in front of etcd's gateway answers in plain text instead of JSON.
-        String said = read(body)
+        String message = read(body)
                 .filter(JsonNode::isObject)
                 .map(json -> json.findPath("message").asText(json.path("error").asText()))
                 .orElseGet(() -> body.toString(StandardCharsets.UTF_8))
                 .strip();
-        return said.isEmpty()
+        return message.isEmpty()
                 ? ""
-                : ": " + PrintableText.line(said, MAX_REASON)
+                : ": " + PrintableText.line(message, MAX_REASON)
                         + REMEDIES.entrySet().stream()
-                                .filter(known -> said.contains(known.getKey()))
+                                .filter(known -> message.contains(known.getKey()))
                                 .map(known -> "; " + known.getValue())
                                 .sorted()
                                 .findFirst()

@@ -29,7 +29,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
     private @Nullable String lease;
     private boolean watching;
     private int watches;
-    private int member;
+    private int endpointIndex;
 
     /** Creates the client, which connects to etcd in its first round. */
     public EtcdPeerStore(
@@ -51,18 +51,18 @@ public final class EtcdPeerStore extends PeerStoreClient {
 
     @Override
     void hangUp() {
-        etcd.hangUp();
+        etcd.disconnect();
         watching = false;
         watches++;
         lease = null;
         published = null;
         // Connect to the next etcd endpoint next time, if there are several.
-        member++;
+        endpointIndex++;
     }
 
     private URI endpoint() {
         return settings.endpoints()
-                .get(Math.floorMod(member, settings.endpoints().size()));
+                .get(Math.floorMod(endpointIndex, settings.endpoints().size()));
     }
 
     @Override
@@ -70,20 +70,20 @@ public final class EtcdPeerStore extends PeerStoreClient {
         URI at = endpoint();
         return etcd.begin(at)
                 .compose(begun -> publishOwn(at))
-                .compose(said -> watching ? present() : read(at))
+                .compose(stored -> watching ? present() : read(at))
                 .recover(failure -> Future.failedFuture("etcd at " + at + ": " + failure.getMessage()));
     }
 
     private Future<Void> publishOwn(URI at) {
-        StoredNodeReport report = word();
+        StoredNodeReport report = ownReport();
         if (report == null) {
             // With no report to publish, read a key anyway, to notice when etcd is down.
             return etcd.get(at, settings.prefix() + "nodes/" + self).mapEmpty();
         }
         return lease(at).compose(alive -> {
-            boolean news = !alive.equals(lease) || !report.tag().equals(published);
+            boolean changed = !alive.equals(lease) || !report.tag().equals(published);
             lease = alive;
-            return news
+            return changed
                     ? etcd.put(at, settings.prefix() + "nodes/" + self, report.text(), alive)
                             .onSuccess(done -> published = report.tag())
                     : Future.succeededFuture();
@@ -105,7 +105,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
         Map<NodeName, StoredPeerState> states = new HashMap<>();
         peers.forEach(peer ->
                 states.put(peer, present.contains(peer) ? new StoredPeerState.Same() : new StoredPeerState.Absent()));
-        tell(states);
+        notifyListener(states);
         return Future.succeededFuture();
     }
 
@@ -116,7 +116,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
             present.clear();
             peers.forEach(peer -> states.put(peer, new StoredPeerState.Absent()));
             all.path("kvs").forEach(pair -> found(pair).forEach(states::put));
-            tell(states);
+            notifyListener(states);
             int number = ++watches;
             watching = true;
             return etcd.watch(
@@ -139,7 +139,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
                     present.add(peer);
                     return understood(peer, EtcdClient.text(pair.path("value")))
                             .<Map<NodeName, StoredPeerState>>map(
-                                    report -> Map.of(peer, new StoredPeerState.News(report)))
+                                    report -> Map.of(peer, new StoredPeerState.Changed(report)))
                             .orElse(Map.of());
                 })
                 .orElse(Map.of());
@@ -159,9 +159,9 @@ public final class EtcdPeerStore extends PeerStoreClient {
         if ("DELETE".equals(event.path("type").asText())) {
             peer(event.path("kv"))
                     .filter(present::remove)
-                    .ifPresent(gone -> tell(Map.of(gone, new StoredPeerState.Absent())));
+                    .ifPresent(gone -> notifyListener(Map.of(gone, new StoredPeerState.Absent())));
         } else {
-            tell(found(event.path("kv")));
+            notifyListener(found(event.path("kv")));
         }
     }
 }

@@ -49,7 +49,7 @@ public final class FleetMembershipManager {
     private final LastIncomingPolls calls = new LastIncomingPolls();
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
-    private final ObservableValue<Map<NodeName, RegistryVersion>> editions = new ObservableValue<>(Map.of());
+    private final ObservableValue<Map<NodeName, RegistryVersion>> versions = new ObservableValue<>(Map.of());
     private volatile MemberList members;
     private volatile NodeSettings settings;
     private volatile NodeName self;
@@ -62,7 +62,7 @@ public final class FleetMembershipManager {
      * @param disk runs the writes of the state file, one after the other
      * @param changed is run when the member list has changed, and must not block
      */
-    public record Inputs(Supplier<Peers> fleet, Supplier<Set<String>> machine, Executor disk, Runnable changed) {}
+    public record Inputs(Supplier<Peers> peers, Supplier<Set<String>> machine, Executor disk, Runnable changed) {}
 
     /** Starts with what an earlier process knew. */
     public FleetMembershipManager(
@@ -115,7 +115,7 @@ public final class FleetMembershipManager {
         leaving.keySet().removeAll(listed.keySet());
         before.listed().keySet().stream()
                 .filter(node -> !listed.containsKey(node)
-                        && inputs.fleet()
+                        && inputs.peers()
                                 .get()
                                 .of(node)
                                 .filter(Peer::answersDirectly)
@@ -151,13 +151,13 @@ public final class FleetMembershipManager {
      * Takes note of a peer's word that this node is removed. It does not count while another peer lists this node,
      * since one of the two has an old registry and is about to fetch the other's.
      */
-    public void toldRemoved(NodeName peer) {
-        boolean listed = inputs.fleet().get().members().stream()
+    public void reportedRemoved(NodeName peer) {
+        boolean listed = inputs.peers().get().all().stream()
                 .anyMatch(other -> !other.node().equals(peer)
                         && other.answersDirectly()
-                        && other.view().filter(this::lists).isPresent());
+                        && other.lastReport().filter(this::lists).isPresent());
         if (!listed) {
-            change(now -> now.toldRemoved(peer));
+            change(now -> now.reportedRemoved(peer));
         }
     }
 
@@ -167,19 +167,19 @@ public final class FleetMembershipManager {
     }
 
     /** Returns the value of {@link PeerRequestSender#HEADER} for this node's requests. */
-    public String header(Optional<RegistryVersion> offered, boolean withdrawn) {
-        return PeerRequestSender.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
+    public String header(Optional<RegistryVersion> version, boolean withdrawn) {
+        return PeerRequestSender.header(self, settings.api().listen().port(), version, withdrawn && isRemoved());
     }
 
     /** Decides how a caller that knows the token is treated, and takes note of the call. */
     public PeerAdmission admit(PeerRequestSender sender) {
         PeerAdmission admission = judge(sender);
-        publishEditions();
+        publishVersions();
         return admission;
     }
 
     private PeerAdmission judge(PeerRequestSender sender) {
-        Peers peers = inputs.fleet().get();
+        Peers peers = inputs.peers().get();
         Optional<MemberList.Former> former = members.formerAs(
                 sender, node -> peers.of(node).filter(Peer::answersDirectly).isPresent());
         if (former.isPresent()) {
@@ -221,31 +221,32 @@ public final class FleetMembershipManager {
     }
 
     /** Returns the registry version of each node that answers this one or polls it. */
-    public Map<NodeName, RegistryVersion> editions() {
-        publishEditions();
-        return editions.get();
+    public Map<NodeName, RegistryVersion> versions() {
+        publishVersions();
+        return versions.get();
     }
 
-    synchronized void publishEditions() {
+    synchronized void publishVersions() {
         Map<NodeName, RegistryVersion> all = new TreeMap<>();
-        fetchable().forEach((node, sender) -> sender.edition().ifPresent(version -> all.put(node, version)));
-        inputs.fleet().get().members().stream()
+        fetchable().forEach((node, sender) -> sender.version().ifPresent(version -> all.put(node, version)));
+        inputs.peers().get().all().stream()
                 .filter(Peer::answersDirectly)
-                .forEach(peer ->
-                        peer.view().flatMap(NodeReport::edition).ifPresent(version -> all.put(peer.node(), version)));
-        editions.set(all);
+                .forEach(peer -> peer.lastReport()
+                        .flatMap(NodeReport::registryVersion)
+                        .ifPresent(version -> all.put(peer.node(), version)));
+        versions.set(all);
     }
 
     /** Returns the last call of each node that polls this one, and does not answer where this node polls it. */
     public Map<NodeName, PeerRequestSender> fetchable() {
-        Peers peers = inputs.fleet().get();
+        Peers peers = inputs.peers().get();
         Map<NodeName, PeerRequestSender> all = new TreeMap<>();
         calls.all().stream()
                 .filter(call -> call.admission() != PeerAdmission.REMOVED
                         || !members.listed().containsKey(call.node()))
                 .filter(call ->
                         peers.of(call.node()).filter(Peer::answersDirectly).isEmpty())
-                .forEach(call -> all.put(call.node(), call.said()));
+                .forEach(call -> all.put(call.node(), call.sender()));
         return all;
     }
 
@@ -266,8 +267,8 @@ public final class FleetMembershipManager {
         Map<NodeName, String> callers = new HashMap<>();
         calls.all().stream()
                 .filter(call -> call.admission() == PeerAdmission.LISTED)
-                .forEach(call -> callers.put(call.node(), call.said().source()));
-        Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
+                .forEach(call -> callers.put(call.node(), call.sender().source()));
+        Set<NodeName> alive = new HashSet<>(inputs.peers().get().alive());
         alive.addAll(callers.keySet());
         alive.add(self);
         return new KnownNodes(addresses, callers, alive, now.removed());
@@ -280,7 +281,7 @@ public final class FleetMembershipManager {
 
     /** Returns what is wrong with who is in the fleet. */
     public List<Cause> causes(Instant now) {
-        return new MembershipDiagnostics(members, inputs.fleet().get(), now)
+        return new MembershipDiagnostics(members, inputs.peers().get(), now)
                 .of(calls.all().stream()
                         .filter(call -> !leaving.containsKey(call.node()))
                         .toList());

@@ -50,7 +50,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
     }
 
     /** Returns the present assignment of observers to backends. */
-    HealthCheckAssignment duties() {
+    HealthCheckAssignment assignment() {
         return assignment;
     }
 
@@ -80,21 +80,21 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
     }
 
     /** Checks the backends for which an observer has just reported another status than this node has. */
-    void heard(Peers before, Peers after) {
+    void onPeersChanged(Peers before, Peers after) {
         peers = after;
         if (!after.isShared()) {
             return;
         }
-        BackendsToRecheck news = BackendsToRecheck.between(before, after, assignment, this::status);
+        BackendsToRecheck recheck = BackendsToRecheck.between(before, after, assignment, this::status);
         NodeSettings.HealthChecks checks = running.get().settings().healthChecks();
-        news.down()
+        recheck.down()
                 .forEach(backend -> afterRandomDelay(
                         after, () -> engine.suspect(backend, checks.consecutiveFailures(), checks.succession())));
-        news.up().forEach(backend -> afterRandomDelay(after, () -> engine.probeSoon(backend)));
+        recheck.up().forEach(backend -> afterRandomDelay(after, () -> engine.probeSoon(backend)));
     }
 
     private void afterRandomDelay(Peers heardBy, Runnable check) {
-        long max = SPREAD_PER_NODE.multipliedBy(heardBy.members().size()).toMillis();
+        long max = SPREAD_PER_NODE.multipliedBy(heardBy.all().size()).toMillis();
         vertx.setTimer(1 + ThreadLocalRandom.current().nextLong(max + 1), now -> check.run());
     }
 
@@ -104,12 +104,12 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
 
     /** Returns true if this node's probe loop is running. A node whose loop hangs must publish no report. */
     public boolean isChecking() {
-        return engine.statistics().sinceLastTurn().compareTo(HUNG) < 0;
+        return engine.statistics().sinceLastIteration().compareTo(HUNG) < 0;
     }
 
     /** Returns the form of this node's report that is published in the store. */
-    NodeReport telling(NodeReport own) {
-        return own.forMany(assignment);
+    NodeReport forStore(NodeReport own) {
+        return own.forStore(assignment);
     }
 
     @Override
@@ -127,10 +127,10 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
         Peers present = peers;
         Registry registry = running.get().registry();
         for (NodeName observer : now.observers(backend)) {
-            Optional<NodeReport> view = present.of(observer).filter(Peer::up).flatMap(Peer::view);
-            if (view.filter(one -> one.isOf(registry))
+            Optional<NodeReport> report = present.of(observer).filter(Peer::up).flatMap(Peer::lastReport);
+            if (report.filter(one -> one.isOf(registry))
                     .map(one -> one.notUp().getOrDefault(backend, BackendVerdict.Status.UP))
-                    .filter(said -> said == settled)
+                    .filter(status -> status == settled)
                     .isEmpty()) {
                 return false;
             }

@@ -22,10 +22,10 @@ final class LastIncomingPolls {
      * @param node the caller's name in this node's list, or else its own
      * @param first since when it calls without a break
      */
-    record Call(NodeName node, PeerRequestSender said, PeerAdmission admission, Instant first, Instant last) {}
+    record Call(NodeName node, PeerRequestSender sender, PeerAdmission admission, Instant first, Instant last) {}
 
     /** Notes a call, and returns true if that node has not been calling. */
-    synchronized boolean note(NodeName node, PeerRequestSender said, PeerAdmission admission, Instant now) {
+    synchronized boolean note(NodeName node, PeerRequestSender sender, PeerAdmission admission, Instant now) {
         Key key = new Key(node, admission);
         Call before = calls.get(key);
         if (before == null && calls.size() >= MAX && admission != PeerAdmission.LISTED) {
@@ -33,8 +33,8 @@ final class LastIncomingPolls {
         }
         calls.values()
                 .removeIf(other ->
-                        other.node().equals(node) && other.said().source().equals(said.source()));
-        calls.put(key, new Call(node, said, admission, before == null ? now : before.first(), now));
+                        other.node().equals(node) && other.sender().source().equals(sender.source()));
+        calls.put(key, new Call(node, sender, admission, before == null ? now : before.first(), now));
         return before == null;
     }
 

@@ -38,7 +38,9 @@ record MemberList(
     static final MemberList NONE =
             new MemberList(Optional.empty(), Map.of(), Optional.empty(), Map.of(), List.of(), false, Set.of());
 
-    /** A removed node's address is kept from protected names no longer than this, because another machine may get it. */
+    /**
+     * A removed node's address is kept from protected names no longer than this, because another machine may get it.
+     */
     static final Duration MAX_CLOSED = Duration.ofDays(30);
 
     private static final int MAX_FORMER = 200;
@@ -51,7 +53,8 @@ record MemberList(
     record Former(NodeName node, String host, Instant since, boolean withdrawn) {}
 
     /**
-     * Returns the member list for another list. A node whose address stays under a new name is renamed, and has not left.
+     * Returns the member list for another list. A node whose address stays under a new name is renamed, and has not
+     * left.
      */
     MemberList following(NodeName name, Map<NodeName, String> next, Optional<String> nextOwn, Instant now) {
         List<Former> left = new ArrayList<>(former);
@@ -109,7 +112,7 @@ record MemberList(
     }
 
     /** Returns the member list after a peer has said that this node is removed. */
-    MemberList toldRemoved(NodeName peer) {
+    MemberList reportedRemoved(NodeName peer) {
         Set<NodeName> by = new HashSet<>(removedBy);
         by.add(peer);
         return listed.containsKey(peer) ? new MemberList(self, listed, ownEntry, addresses, former, dropped, by) : this;
@@ -148,9 +151,9 @@ record MemberList(
      * former address while another machine answers at the present one, as when a host was replaced and the old one
      * boots.
      *
-     * @param responses whether a listed node answers now
+     * @param answers whether a listed node answers now
      */
-    Optional<Former> formerAs(PeerRequestSender sender, Predicate<NodeName> responses) {
+    Optional<Former> formerAs(PeerRequestSender sender, Predicate<NodeName> answers) {
         if (listed.containsValue(sender.source())) {
             return Optional.empty();
         }
@@ -159,8 +162,7 @@ record MemberList(
                         .map(one.node()::couldBe)
                         .orElseGet(() -> one.host().equals(sender.source())))
                 .filter(one -> among(listed.keySet(), one.node())
-                        .map(heir ->
-                                one.host().equals(sender.source()) && responses.test(heir) && isReplaced(one, heir))
+                        .map(heir -> one.host().equals(sender.source()) && answers.test(heir) && isReplaced(one, heir))
                         .orElse(true))
                 .findFirst();
     }

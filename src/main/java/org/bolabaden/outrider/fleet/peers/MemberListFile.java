@@ -33,7 +33,7 @@ record MemberListFile(Path stateDirectory) {
             boolean dropped,
             List<String> removedBy)
             implements JsonRecord {
-        MemberList toRoster() {
+        MemberList toMemberList() {
             Map<NodeName, String> hosts = new TreeMap<>();
             listed.forEach((node, host) -> hosts.put(new NodeName(node), host));
             Map<NodeName, Set<String>> known = new TreeMap<>();
@@ -56,7 +56,7 @@ record MemberListFile(Path stateDirectory) {
     private record FormerEntry(String node, String host, Instant since, boolean withdrawn) {}
 
     MemberList read() throws IOException {
-        return FILE.read(stateDirectory.resolve(NAME), Stored::toRoster).orElse(MemberList.NONE);
+        return FILE.read(stateDirectory.resolve(NAME), Stored::toMemberList).orElse(MemberList.NONE);
     }
 
     void write(MemberList members) throws IOException {

@@ -42,17 +42,17 @@ record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {
                         CauseKind.RETURNED,
                         node,
                         "the removed node " + node + " still runs",
-                        returns(node, call.said()),
+                        returns(node, call.sender()),
                         "On that node, run " + UNINSTALL + ". To add it again: 'sudo outrider node add'. If"
                                 + " the machine"
                                 + " is not yours any more, rotate the fleet's secrets.");
             case UNLISTED ->
-                lasting && call.said().edition().isPresent()
+                lasting && call.sender().version().isPresent()
                         ? cause(
                                 CauseKind.UNLISTED,
                                 node,
                                 node + " treats this node as a peer, but is not in this node's list of nodes",
-                                "its Outrider connects from " + call.said().source()
+                                "its Outrider connects from " + call.sender().source()
                                         + ", and is denied certificate keys and services.yaml",
                                 "Add it under nodes: in services.yaml on this node, or stop its Outrider.")
                         : Optional.empty();
@@ -63,7 +63,7 @@ record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {
     /** A call from before the node counted as down shows no move: a node with several addresses may have died since. */
     private Optional<Cause> elsewhere(LastIncomingPolls.Call call) {
         NodeName node = call.node();
-        String source = call.said().source();
+        String source = call.sender().source();
         boolean silent = peers.of(node)
                 .filter(peer -> peer.failures() >= Peer.FALL && !call.last().isBefore(peer.since()))
                 .isPresent();
@@ -78,8 +78,8 @@ record MembershipDiagnostics(MemberList members, Peers peers, Instant now) {
                 : Optional.empty();
     }
 
-    private Optional<Cause> cause(CauseKind kind, NodeName node, String title, String why, String next) {
-        return Optional.of(Cause.ofConfiguration(kind, node.value(), title, why, next, now));
+    private Optional<Cause> cause(CauseKind kind, NodeName node, String title, String why, String remedy) {
+        return Optional.of(Cause.ofConfiguration(kind, node.value(), title, why, remedy, now));
     }
 
     static Event removal(MemberList members) {

@@ -37,13 +37,14 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param drains the drains that operators made on this node
  * @param left the sessions that remain on this node for each drain in force, made here or elsewhere
  * @param sees whether it reaches each of its peers
- * @param offers the routes that its Traefik shares with the peers; empty if it sends none
+ * @param routes the routes that its Traefik shares with the peers; empty if it sends none
  * @param containers the services that peers reach at ports which its containers publish
  * @param deadProxies for each of its proxies that it considers dead, the reason
  * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy, and for a copy that is
  *     starting, stopping or impaired its key followed by that condition
  * @param certificates the certificates that it holds; empty without {@code certificates:}
- * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
+ * @param registryVersion the registry that it offers to its peers; empty unless distribution.yaml has {@code method:
+ *     peers}
  * @param ages what it says about the ages of claims
  * @param faults why names that it asks for have no working router or container there
  * @param gone the names that it has lost, and the forgotten ones that it knows
@@ -52,7 +53,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  *     releases tell none
  * @param holders the holders that it has stored; empty from a release that keeps none
  * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
- * @param runs the containers behind its copies; earlier releases tell none
+ * @param containerNames the containers behind its copies; earlier releases tell none
  * @param ejected the services whose copy it has taken out for failed requests. Its peers only show that
  */
 public record NodeReport(
@@ -66,12 +67,12 @@ public record NodeReport(
         LocalDrains drains,
         Map<DrainId, RemainingSessions> left,
         Map<NodeName, Boolean> sees,
-        Optional<NodeRoutes> offers,
+        Optional<NodeRoutes> routes,
         List<PublishedPortService> containers,
         Map<String, String> deadProxies,
         Set<String> healthyRoutes,
         Optional<NodeCertificateInventory> certificates,
-        Optional<RegistryVersion> edition,
+        Optional<RegistryVersion> registryVersion,
         HostOwnershipTimestampReport ages,
         List<SiteRequestPathFault> faults,
         GoneReport gone,
@@ -79,7 +80,7 @@ public record NodeReport(
         Set<String> interfaces,
         Optional<HolderReport> holders,
         List<AlertDeliveryReport> receivers,
-        ContainerNamesByService runs,
+        ContainerNamesByService containerNames,
         Set<String> ejected) {
     public NodeReport {
         containers = List.copyOf(containers);
@@ -141,18 +142,18 @@ public record NodeReport(
     }
 
     /** Returns a copy with these routes, published services and dead proxies. */
-    public NodeReport offering(
-            Optional<NodeRoutes> now, List<PublishedPortService> published, Map<String, String> dead) {
+    public NodeReport withRoutes(
+            Optional<NodeRoutes> nodeRoutes, List<PublishedPortService> published, Map<String, String> dead) {
         return NodeReportBuilder.of(this, copy -> {
-            copy.offers = now;
+            copy.routes = nodeRoutes;
             copy.containers = published;
             copy.deadProxies = dead;
         });
     }
 
     /** Returns a copy with these ages of claims. */
-    public NodeReport remembering(HostOwnershipTimestampReport told) {
-        return NodeReportBuilder.of(this, copy -> copy.ages = told);
+    public NodeReport withAges(HostOwnershipTimestampReport reported) {
+        return NodeReportBuilder.of(this, copy -> copy.ages = reported);
     }
 
     /** Returns a copy with these faults of names. */
@@ -161,8 +162,8 @@ public record NodeReport(
     }
 
     /** Returns a copy with these containers behind the node's copies. */
-    public NodeReport running(ContainerNamesByService own) {
-        return NodeReportBuilder.of(this, copy -> copy.runs = own);
+    public NodeReport withContainerNames(ContainerNamesByService own) {
+        return NodeReportBuilder.of(this, copy -> copy.containerNames = own);
     }
 
     /** Returns a copy in which the node has ejected its copies of these services. */
@@ -171,7 +172,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these holders. */
-    public NodeReport keeping(HolderReport stored) {
+    public NodeReport withHolders(HolderReport stored) {
         return NodeReportBuilder.of(this, copy -> copy.holders = Optional.of(stored));
     }
 
@@ -181,7 +182,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these gone names. */
-    public NodeReport missing(GoneReport names) {
+    public NodeReport withGone(GoneReport names) {
         return NodeReportBuilder.of(this, copy -> copy.gone = names);
     }
 
@@ -196,13 +197,13 @@ public record NodeReport(
     }
 
     /** Returns a copy with these certificates. */
-    public NodeReport holding(Optional<NodeCertificateInventory> held) {
+    public NodeReport withCertificates(Optional<NodeCertificateInventory> held) {
         return NodeReportBuilder.of(this, copy -> copy.certificates = held);
     }
 
     /** Returns a copy of the report that offers this version of the registry to the peers. */
-    public NodeReport publishing(Optional<RegistryVersion> offered) {
-        return NodeReportBuilder.of(this, copy -> copy.edition = offered);
+    public NodeReport withRegistryVersion(Optional<RegistryVersion> version) {
+        return NodeReportBuilder.of(this, copy -> copy.registryVersion = version);
     }
 
     /** Returns a copy that reports the containers of these routes as healthy. */
@@ -227,7 +228,7 @@ public record NodeReport(
             Map<DrainId, RemainingSessions> left,
             Peers peers) {
         Map<NodeName, Boolean> sees = new HashMap<>();
-        peers.members().stream()
+        peers.all().stream()
                 .filter(peer -> peer.contact() != Peer.Contact.UNKNOWN)
                 .forEach(peer ->
                         sees.put(peer.node(), peer.up() && peer.heardOnlyBy().isEmpty()));
@@ -249,9 +250,9 @@ public record NodeReport(
      * backends that this node is assigned to check, and rounded numbers of sessions. It omits which peers are reached,
      * since the store shows that itself.
      */
-    public NodeReport forMany(HealthCheckAssignment duties) {
+    public NodeReport forStore(HealthCheckAssignment assignment) {
         Map<BackendId, BackendVerdict.Status> observed = new HashMap<>(notUp);
-        observed.keySet().removeIf(backend -> !duties.observes(backend));
+        observed.keySet().removeIf(backend -> !assignment.observes(backend));
         Map<DrainId, RemainingSessions> rounded = new HashMap<>();
         left.forEach((drain, one) -> rounded.put(drain, one.rounded()));
         return NodeReportBuilder.of(this, copy -> {
@@ -267,14 +268,14 @@ public record NodeReport(
      * @param earlier this method's result for the peer's previous report
      */
     NodeReport heardAt(Instant now, Optional<NodeReport> earlier) {
-        return with(drains.heardAt(now, earlier.map(NodeReport::drains).orElse(LocalDrains.NONE)));
+        return with(drains.receivedAt(now, earlier.map(NodeReport::drains).orElse(LocalDrains.NONE)));
     }
 
     /**
      * Returns a copy to send on. It carries this node's time, so that the receiver can convert the ends of the drains.
      */
-    public NodeReport toldAt(Instant now) {
-        return with(drains.toldAt(now));
+    public NodeReport sentAt(Instant now) {
+        return with(drains.sharedAt(now));
     }
 
     /** Returns true if the reports are equal apart from their drains, which carry the time at which they were sent. */

@@ -28,19 +28,19 @@ final class NodeReportBuilder {
     LocalDrains drains;
     Map<DrainId, RemainingSessions> left;
     Map<NodeName, Boolean> sees;
-    Optional<NodeRoutes> offers;
+    Optional<NodeRoutes> routes;
     List<PublishedPortService> containers;
     Map<String, String> deadProxies;
     Set<String> healthyRoutes;
     Optional<NodeCertificateInventory> certificates;
-    Optional<RegistryVersion> edition;
+    Optional<RegistryVersion> registryVersion;
     HostOwnershipTimestampReport ages;
     List<SiteRequestPathFault> faults;
     GoneReport gone;
     List<String> addresses;
     Set<String> interfaces;
     Optional<HolderReport> holders;
-    ContainerNamesByService runs;
+    ContainerNamesByService containerNames;
     Set<String> ejected;
     List<AlertDeliveryReport> receivers;
 
@@ -50,19 +50,19 @@ final class NodeReportBuilder {
         drains = original.drains();
         left = original.left();
         sees = original.sees();
-        offers = original.offers();
+        routes = original.routes();
         containers = original.containers();
         deadProxies = original.deadProxies();
         healthyRoutes = original.healthyRoutes();
         certificates = original.certificates();
-        edition = original.edition();
+        registryVersion = original.registryVersion();
         ages = original.ages();
         faults = original.faults();
         gone = original.gone();
         addresses = original.addresses();
         interfaces = original.interfaces();
         holders = original.holders();
-        runs = original.runs();
+        containerNames = original.containerNames();
         ejected = original.ejected();
         receivers = original.receivers();
     }
@@ -82,12 +82,12 @@ final class NodeReportBuilder {
                 copy.drains,
                 copy.left,
                 copy.sees,
-                copy.offers,
+                copy.routes,
                 copy.containers,
                 copy.deadProxies,
                 copy.healthyRoutes,
                 copy.certificates,
-                copy.edition,
+                copy.registryVersion,
                 copy.ages,
                 copy.faults,
                 copy.gone,
@@ -95,7 +95,7 @@ final class NodeReportBuilder {
                 copy.interfaces,
                 copy.holders,
                 copy.receivers,
-                copy.runs,
+                copy.containerNames,
                 copy.ejected);
     }
 }

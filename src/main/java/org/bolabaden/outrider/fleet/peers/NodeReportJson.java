@@ -198,13 +198,13 @@ public record NodeReportJson(
                 SiteHoldsJson.of(report.drains()),
                 sorted(report.left(), InForce::of),
                 peers,
-                report.offers().map(routes -> tree(routes, NodeRoutesJson::write)),
+                report.routes().map(routes -> tree(routes, NodeRoutesJson::write)),
                 tree(report.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
                 new TreeMap<>(report.deadProxies()),
                 report.healthyRoutes().stream().sorted().toList(),
                 report.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
-                report.edition().map(RegistryVersion::toString),
+                report.registryVersion().map(RegistryVersion::toString),
                 report.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
                 report.gone().equals(GoneReport.NONE)
                         ? Optional.empty()
@@ -213,7 +213,7 @@ public record NodeReportJson(
                 report.interfaces().stream().sorted().toList(),
                 report.holders().map(RouteHolderElectionReportJson::of),
                 report.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
-                Runs.of(report.runs()),
+                Runs.of(report.containerNames()),
                 report.ejected().stream().sorted().toList());
     }
 
@@ -338,11 +338,11 @@ public record NodeReportJson(
                         author,
                         drain.closure()))
                 .toList();
-        LocalDrains told = new LocalDrains(
+        LocalDrains local = new LocalDrains(
                 new Drains(made),
                 undrained.stream().map(DrainJson.Id::toId).collect(Collectors.toSet()),
                 clock.map(DrainExpiryClock::showing).orElse(DrainExpiryClock.OURS));
-        return holds.map(some -> some.addedTo(told, author)).orElse(told);
+        return holds.map(some -> some.addedTo(local, author)).orElse(local);
     }
 
     /** Returns the detail of a problem document (RFC 9457) on one line; empty if the bytes are no such document. */

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param failures how many requests in a row had no good response
  * @param heard when the last good response came; empty if none came since this process began
  * @param fault why the last request had no good response; empty if it had one, or none was sent
- * @param view its last report, even one that an earlier process received; empty if there is none yet
+ * @param lastReport its last report, even one that an earlier process received; empty if there is none yet
  * @param sentToken true if it is sent the token of {@code peers.token_file} itself, as earlier releases require
  * @param relay the peer that passes its reports on while it does not answer this node's own requests
- * @param mistaken true if the last request had a wrong response, such as another node's. That is no broken link, so no
- *     relay hides it
+ * @param wrongResponse true if the last request had a wrong response, such as another node's. That is no broken link,
+ *     so no relay hides it
  */
 public record Peer(
         NodeName node,
@@ -29,10 +29,10 @@ public record Peer(
         int failures,
         Optional<Instant> heard,
         Optional<String> fault,
-        Optional<NodeReport> view,
+        Optional<NodeReport> lastReport,
         boolean sentToken,
         Optional<NodeName> relay,
-        boolean mistaken) {
+        boolean wrongResponse) {
     // A peer counts as down after three failures in a row, like a backend, so that one lost packet or a restart is not
     // reported.
     static final int FALL = 3;
@@ -71,21 +71,32 @@ public record Peer(
     }
 
     Peer at(URI other) {
-        return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken, relay, mistaken);
+        return new Peer(
+                node, other, contact, since, failures, heard, fault, lastReport, sentToken, relay, wrongResponse);
     }
 
     /** Returns true if only the time of the last response differs. */
     boolean isAsBefore(Peer before) {
         return heard.isPresent() == before.heard.isPresent()
                 && before.equals(new Peer(
-                        node, url, contact, since, failures, before.heard, fault, view, sentToken, relay, mistaken));
+                        node,
+                        url,
+                        contact,
+                        since,
+                        failures,
+                        before.heard,
+                        fault,
+                        lastReport,
+                        sentToken,
+                        relay,
+                        wrongResponse));
     }
 
     Peer sentToken(boolean itself) {
-        return new Peer(node, url, contact, since, failures, heard, fault, view, itself, relay, mistaken);
+        return new Peer(node, url, contact, since, failures, heard, fault, lastReport, itself, relay, wrongResponse);
     }
 
-    Peer answered(Optional<NodeReport> news, Instant now) {
+    Peer answered(Optional<NodeReport> report, Instant now) {
         Peer heard = new Peer(
                 node,
                 url,
@@ -94,10 +105,10 @@ public record Peer(
                 0,
                 Optional.of(now),
                 fault,
-                latest(news, now),
+                latest(report, now),
                 sentToken,
                 Optional.empty(),
-                mistaken);
+                wrongResponse);
         return heard.become(Contact.UP, now, 0, Optional.empty());
     }
 
@@ -106,7 +117,7 @@ public record Peer(
      * only while the peer is out of reach. It changes nothing if the peer answered this node's last request, even
      * wrongly.
      */
-    Peer relayed(NodeName by, Optional<NodeReport> news, Instant now) {
+    Peer relayed(NodeName by, Optional<NodeReport> report, Instant now) {
         Peer heard = new Peer(
                 node,
                 url,
@@ -115,17 +126,27 @@ public record Peer(
                 failures,
                 Optional.of(now),
                 fault,
-                latest(news, now),
+                latest(report, now),
                 sentToken,
                 Optional.of(by),
-                mistaken);
-        return failures == 0 || mistaken ? this : heard.become(Contact.UP, now, failures, fault);
+                wrongResponse);
+        return failures == 0 || wrongResponse ? this : heard.become(Contact.UP, now, failures, fault);
     }
 
     /** Returns this peer after its relay has stopped passing its reports on. */
     Peer unrelayed(Instant now) {
         Peer alone = new Peer(
-                node, url, contact, since, failures, heard, fault, view, sentToken, Optional.empty(), mistaken);
+                node,
+                url,
+                contact,
+                since,
+                failures,
+                heard,
+                fault,
+                lastReport,
+                sentToken,
+                Optional.empty(),
+                wrongResponse);
         return relay.isEmpty() ? this : alone.become(failures >= FALL ? Contact.DOWN : contact, now, failures, fault);
     }
 
@@ -135,8 +156,8 @@ public record Peer(
     }
 
     /** Returns the peer's last report; empty if no good response has come since this process began. */
-    public Optional<NodeReport> heardView() {
-        return heard.isPresent() ? view : Optional.empty();
+    public Optional<NodeReport> heardReport() {
+        return heard.isPresent() ? lastReport : Optional.empty();
     }
 
     /** Returns true if the peer's last response to this node's own request was good. */
@@ -144,13 +165,23 @@ public record Peer(
         return up() && failures == 0;
     }
 
-    private Optional<NodeReport> latest(Optional<NodeReport> news, Instant now) {
-        return news.map(report -> report.heardAt(now, view)).or(() -> view);
+    private Optional<NodeReport> latest(Optional<NodeReport> received, Instant now) {
+        return received.map(report -> report.heardAt(now, lastReport)).or(() -> lastReport);
     }
 
     private Peer become(Contact next, Instant now, int misses, Optional<String> why) {
         return new Peer(
-                node, url, next, next == contact ? since : now, misses, heard, why, view, sentToken, relay, mistaken);
+                node,
+                url,
+                next,
+                next == contact ? since : now,
+                misses,
+                heard,
+                why,
+                lastReport,
+                sentToken,
+                relay,
+                wrongResponse);
     }
 
     Peer failed(String why, Instant now) {
@@ -158,7 +189,7 @@ public record Peer(
     }
 
     /** Returns this peer after a request to it had no response, or a wrong one. */
-    Peer failed(String why, boolean wrongAnswer, Instant now) {
+    Peer failed(String why, boolean wrongResponse, Instant now) {
         Peer judged = new Peer(
                 node,
                 url,
@@ -167,10 +198,10 @@ public record Peer(
                 failures,
                 heard,
                 fault,
-                view,
+                lastReport,
                 sentToken,
-                wrongAnswer ? Optional.empty() : relay,
-                wrongAnswer);
+                wrongResponse ? Optional.empty() : relay,
+                wrongResponse);
         return judged.failed(why, now);
     }
 

@@ -42,8 +42,8 @@ final class PeerClient implements AutoCloseable {
     private final HostResolver resolver;
     private final Peers settings;
     private final Duration deadline;
-    private final Consumer<ReloadingTlsFiles.Look> onTlsFilesChecked;
-    private @Nullable ReloadingTlsFiles files;
+    private final Consumer<ReloadingTlsFiles.Result> onTlsFilesChecked;
+    private @Nullable ReloadingTlsFiles tlsFiles;
     private @Nullable HttpClient open;
     private boolean closed;
 
@@ -58,7 +58,7 @@ final class PeerClient implements AutoCloseable {
             HostResolver resolver,
             Peers settings,
             Duration deadline,
-            Consumer<ReloadingTlsFiles.Look> onTlsFilesChecked) {
+            Consumer<ReloadingTlsFiles.Result> onTlsFilesChecked) {
         this.vertx = vertx;
         this.resolver = resolver;
         this.settings = settings;
@@ -67,7 +67,7 @@ final class PeerClient implements AutoCloseable {
     }
 
     /** A peer's complete response, and the connection on which it came. */
-    record Answer(HttpConnection connection, int status, MultiMap headers, Buffer body) {
+    record Response(HttpConnection connection, int status, MultiMap headers, Buffer body) {
         /** Returns the ETag, which the next request names so that an unchanged report is not sent again. */
         Optional<String> tag() {
             return Optional.ofNullable(headers.get("ETag"));
@@ -82,7 +82,7 @@ final class PeerClient implements AutoCloseable {
      * @param hungUp is called when the connection ends, which may be long after the response
      * @return a future that fails when there is no complete response, or the certificates cannot be used
      */
-    Future<Answer> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
+    Future<Response> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
         RequestOptions request =
                 VertxHttpClient.request(HttpMethod.GET, URI.create(url)).setConnectTimeout(within.toMillis());
         headers.forEach(request::putHeader);
@@ -99,7 +99,7 @@ final class PeerClient implements AutoCloseable {
     static String why(Throwable failure) {
         return failure instanceof TimeoutException || failure instanceof ConnectTimeoutException
                 ? "no answer in time"
-                : VertxHttpClient.words(failure).replaceFirst(": [^ /]*/[^ /]+:[0-9]+$", "");
+                : VertxHttpClient.describe(failure).replaceFirst(": [^ /]*/[^ /]+:[0-9]+$", "");
     }
 
     /** Resolves the URL's host to its addresses. */
@@ -109,10 +109,10 @@ final class PeerClient implements AutoCloseable {
         return resolver.of(HostResolver.withoutBrackets(host));
     }
 
-    private static Future<Answer> read(HttpClientResponse response) {
+    private static Future<Response> read(HttpClientResponse response) {
         return VertxHttpClient.body(response, MAX)
                 .compose(body -> body.length() < MAX
-                        ? Future.succeededFuture(new Answer(
+                        ? Future.succeededFuture(new Response(
                                 response.request().connection(), response.statusCode(), response.headers(), body))
                         : Future.failedFuture("the response is too large"));
     }
@@ -124,15 +124,15 @@ final class PeerClient implements AutoCloseable {
     }
 
     private synchronized HttpClient withFiles() {
-        ReloadingTlsFiles known = files;
+        ReloadingTlsFiles known = tlsFiles;
         if (known == null) {
-            files = new ReloadingTlsFiles(settings.credentials(), settings.caFile());
+            tlsFiles = new ReloadingTlsFiles(settings.credentials(), settings.caFile());
         } else {
-            ReloadingTlsFiles.Look look = known.look();
-            if (look instanceof ReloadingTlsFiles.Look.Renewed) {
+            ReloadingTlsFiles.Result result = known.reload();
+            if (result instanceof ReloadingTlsFiles.Result.Renewed) {
                 retireClient();
             }
-            onTlsFilesChecked.accept(look);
+            onTlsFilesChecked.accept(result);
         }
         return client();
     }
@@ -162,10 +162,10 @@ final class PeerClient implements AutoCloseable {
                 .setTrustOptions(SystemTrustManager.options(Optional.empty()))
                 .setConnectTimeout((int) deadline.toMillis())
                 .setKeepAliveTimeout((int) settings.interval().multipliedBy(3).toSeconds() + 1);
-        ReloadingTlsFiles known = files;
+        ReloadingTlsFiles known = tlsFiles;
         if (known != null) {
             known.credentials().ifPresent(keys -> options.setKeyCertOptions(KeyCertOptions.wrap(keys)));
-            known.authorities().ifPresent(trust -> options.setTrustOptions(TrustOptions.wrap(trust)));
+            known.cas().ifPresent(trust -> options.setTrustOptions(TrustOptions.wrap(trust)));
         }
         return options;
     }

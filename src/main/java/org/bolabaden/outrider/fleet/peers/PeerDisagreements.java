@@ -36,7 +36,7 @@ public record PeerDisagreements(Map<Topic, Since> open) {
     // interval of its distribution to reach all nodes.
     private static final Duration REGISTRIES_LAST = Duration.ofSeconds(90);
     // Between peers an edit travels within a few seconds.
-    private static final Duration EDITIONS_LAST = Duration.ofSeconds(10);
+    private static final Duration PEER_VERSIONS_LAST = Duration.ofSeconds(10);
     private static final int MAX_NAMED = 5;
 
     public PeerDisagreements {
@@ -69,10 +69,10 @@ public record PeerDisagreements(Map<Topic, Since> open) {
      * The age and description of a disagreement between this node and a peer.
      *
      * @param at when it began
-     * @param told true if it was reported
-     * @param words its description for the user
+     * @param reported true if it was reported
+     * @param description its description for the user
      */
-    public record Since(Instant at, boolean told, String words) {}
+    public record Since(Instant at, boolean reported, String description) {}
 
     /** The result of comparing this node's report with its peers': the open disagreements, and the events to emit. */
     public record Step(PeerDisagreements next, List<Event> events) {}
@@ -84,20 +84,20 @@ public record PeerDisagreements(Map<Topic, Since> open) {
      * @param backends the backends of this node's registry
      * @param assignment a peer's verdicts are compared only for the backends that it observes
      */
-    public Step look(
+    public Step after(
             NodeReport own, Collection<Backend> backends, Peers peers, HealthCheckAssignment assignment, Instant now) {
         Map<Topic, Since> next = new HashMap<>();
         List<Event> events = new ArrayList<>();
-        present(own, backends, peers, assignment).forEach((topic, words) -> {
-            Since known = open.getOrDefault(topic, new Since(now, false, words));
-            boolean due = !known.told() && !now.isBefore(known.at().plus(lasting(topic)));
+        present(own, backends, peers, assignment).forEach((topic, description) -> {
+            Since known = open.getOrDefault(topic, new Since(now, false, description));
+            boolean due = !known.reported() && !now.isBefore(known.at().plus(lasting(topic)));
             if (due) {
-                events.add(told(topic, words));
+                events.add(begun(topic, description));
             }
-            next.put(topic, new Since(known.at(), known.told() || due, words));
+            next.put(topic, new Since(known.at(), known.reported() || due, description));
         });
         open.forEach((topic, since) -> {
-            if (since.told() && !next.containsKey(topic)) {
+            if (since.reported() && !next.containsKey(topic)) {
                 events.add(over(topic, Duration.between(since.at(), now)));
             }
         });
@@ -110,7 +110,7 @@ public record PeerDisagreements(Map<Topic, Since> open) {
      * @param byPeers whether the registry travels between the peers
      */
     Optional<Cause> causes(boolean byPeers, Instant now) {
-        Duration lasting = byPeers ? EDITIONS_LAST : REGISTRIES_LAST;
+        Duration lasting = byPeers ? PEER_VERSIONS_LAST : REGISTRIES_LAST;
         return open.entrySet().stream()
                 .filter(one -> one.getKey() instanceof Registries
                         && !now.isBefore(one.getValue().at().plus(lasting)))
@@ -119,7 +119,7 @@ public record PeerDisagreements(Map<Topic, Since> open) {
                         CauseKind.SKEW,
                         "",
                         one.getKey().peer() + " uses a different services.yaml from this node",
-                        one.getValue().words(),
+                        one.getValue().description(),
                         "'outrider status' on the node with the older version says why it is not updated. 'outrider peers' lists all versions.",
                         one.getValue().at()));
     }
@@ -134,10 +134,10 @@ public record PeerDisagreements(Map<Topic, Since> open) {
     private static Map<Topic, String> present(
             NodeReport own, Collection<Backend> backends, Peers peers, HealthCheckAssignment assignment) {
         Map<Topic, String> found = new TreeMap<>();
-        for (Peer peer : peers.members()) {
+        for (Peer peer : peers.all()) {
             // An isolated node is not compared: it sees every backend down, and reports its isolation itself.
             if (peer.up() && own.isolated().isEmpty()) {
-                peer.view()
+                peer.lastReport()
                         .filter(report -> report.isolated().isEmpty())
                         .ifPresent(report -> compare(own, backends, assignment, report, found));
             }
@@ -184,14 +184,14 @@ public record PeerDisagreements(Map<Topic, Since> open) {
         return names.size() <= MAX_NAMED ? some : some + " and " + (names.size() - MAX_NAMED) + " more";
     }
 
-    private static Event told(Topic topic, String words) {
+    private static Event begun(Topic topic, String description) {
         return switch (topic) {
-            case Verdicts verdicts -> Event.warn("peers_disagree").reason(view(verdicts) + ": " + words);
-            case Registries registries -> Event.warn("registry_skew").reason(words);
+            case Verdicts verdicts -> Event.warn("peers_disagree").reason(describe(verdicts) + ": " + description);
+            case Registries registries -> Event.warn("registry_skew").reason(description);
         };
     }
 
-    private static String view(Verdicts topic) {
+    private static String describe(Verdicts topic) {
         return topic.downThere()
                 ? topic.peer() + " sees backends on " + topic.on() + " as down, but this node sees them as up"
                 : topic.peer() + " sees backends on " + topic.on() + " as up, but this node sees them as down";

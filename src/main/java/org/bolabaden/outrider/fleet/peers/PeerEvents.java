@@ -15,7 +15,7 @@ public final class PeerEvents {
     /** Returns the events between two snapshots of the peers. The event for a drained node that goes down is muted. */
     public static List<Event> between(Peers before, Peers after, Drains drains, Instant now) {
         List<Event> events = new ArrayList<>();
-        for (Peer peer : after.members()) {
+        for (Peer peer : after.all()) {
             Peer.Contact was = before.of(peer.node()).map(Peer::contact).orElse(Peer.Contact.UNKNOWN);
             if (was == peer.contact()) {
                 continue;

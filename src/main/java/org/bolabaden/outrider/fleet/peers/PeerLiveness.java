@@ -10,7 +10,7 @@ public final class PeerLiveness {
     public static PeerContact of(Peers peers) {
         return new PeerContact(
                 peers.alive(),
-                peers.members().stream()
+                peers.all().stream()
                         .filter(peer -> peer.contact() == Peer.Contact.DOWN)
                         .collect(Collectors.toMap(
                                 Peer::node, peer -> peer.heard().orElse(peer.since()))));

@@ -22,9 +22,9 @@ import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
  * @param observed how many backends this node checks at their interval
  */
 record PeerMetrics(
-        Supplier<Peers> fleet,
+        Supplier<Peers> peers,
         Supplier<String> registry,
-        Supplier<PeerDisagreements> discord,
+        Supplier<PeerDisagreements> disagreements,
         BooleanSupplier storeReached,
         LongSupplier observed) {
     void register(DynamicLabelMeters meters) {
@@ -52,26 +52,27 @@ record PeerMetrics(
 
     private Map<Tags, Long> inStep() {
         Optional<String> version = Optional.of(registry.get());
-        return each(Peer::up, peer -> peer.view().map(NodeReport::registry).equals(version) ? 1 : 0);
+        return each(
+                Peer::up, peer -> peer.lastReport().map(NodeReport::registry).equals(version) ? 1 : 0);
     }
 
     private long disagreements(Peer peer) {
-        return discord.get().open().entrySet().stream()
+        return disagreements.get().open().entrySet().stream()
                 .filter(entry -> entry.getKey() instanceof PeerDisagreements.Verdicts
                         && entry.getKey().peer().equals(peer.node())
-                        && entry.getValue().told())
+                        && entry.getValue().reported())
                 .count();
     }
 
     private Map<Tags, Long> each(Predicate<Peer> shown, ToLongFunction<Peer> value) {
         Map<Tags, Long> values = new HashMap<>();
-        fleet.get().members().stream()
+        peers.get().all().stream()
                 .filter(shown)
                 .forEach(peer -> values.put(Tags.of("peer", peer.node().value()), value.applyAsLong(peer)));
         return values;
     }
 
     private Optional<Long> withStore(LongSupplier value) {
-        return fleet.get().isShared() ? Optional.of(value.getAsLong()) : Optional.empty();
+        return peers.get().isShared() ? Optional.of(value.getAsLong()) : Optional.empty();
     }
 }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.peers.PollSchedule.Outcome;
 import org.bolabaden.outrider.fleet.peers.auth.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake;
-import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Ask;
+import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Credentials;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Reply;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Step;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
@@ -40,11 +40,11 @@ final class PeerPoller implements AutoCloseable {
 
     private final Vertx vertx;
     private final PeerClient client;
-    private final PeerReportTracker listener;
-    private final PeerPollTarget line;
+    private final PeerReportTracker tracker;
+    private final PeerPollTarget target;
     private final NodeName peer;
     private final URI url;
-    private final String asked;
+    private final String pollUrl;
     private final NodeSettings.Peers settings;
     private final PeerToken token;
     private final BooleanSupplier waiting;
@@ -55,7 +55,7 @@ final class PeerPoller implements AutoCloseable {
     private volatile Optional<Long> callsCountSince = Optional.empty();
     // The ETag of the last response, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
-    private volatile Optional<NodeRoutes> offers = Optional.empty();
+    private volatile Optional<NodeRoutes> routes = Optional.empty();
     private volatile Optional<NodeReport> lastReport = Optional.empty();
     private volatile Outcome lastOutcome = Outcome.FAILED;
     private volatile boolean closed;
@@ -65,16 +65,16 @@ final class PeerPoller implements AutoCloseable {
      *
      * @param byToken whether it was sent the token itself
      */
-    private record Heard(PeerClient.Answer response, boolean byToken) {}
+    private record Received(PeerClient.Response response, boolean byToken) {}
 
     /** When the next request is sent, and with which token if that has been read already. */
     private record Next(Duration pause, Optional<PeerToken.Loaded> token) {}
 
     /** Thrown for a response that does not prove knowledge of the token. */
-    private static final class NotBelieved extends Exception {
+    private static final class UnauthenticatedResponse extends Exception {
         private static final long serialVersionUID = 1;
 
-        NotBelieved(String why) {
+        UnauthenticatedResponse(String why) {
             super(why, null, false, false);
         }
     }
@@ -87,22 +87,22 @@ final class PeerPoller implements AutoCloseable {
     PeerPoller(
             Vertx vertx,
             PeerClient client,
-            PeerReportTracker listener,
-            PeerPollTarget line,
+            PeerReportTracker tracker,
+            PeerPollTarget target,
             NodeSettings.Peers settings,
             PeerToken token,
             BooleanSupplier waiting) {
         this.vertx = vertx;
         this.client = client;
-        this.listener = listener;
-        this.line = line;
-        this.peer = line.asked();
-        this.url = line.url();
-        this.asked = url.toString().replaceFirst("/+$", "") + NodeReportJson.PATH;
+        this.tracker = tracker;
+        this.target = target;
+        this.peer = target.asked();
+        this.url = target.url();
+        this.pollUrl = url.toString().replaceFirst("/+$", "") + NodeReportJson.PATH;
         this.settings = settings;
         this.token = token;
         this.waiting = waiting;
-        vertx.getOrCreateContext().runOnContext(begin -> ask(Optional.empty()));
+        vertx.getOrCreateContext().runOnContext(begin -> poll(Optional.empty()));
     }
 
     @Override
@@ -110,17 +110,17 @@ final class PeerPoller implements AutoCloseable {
         closed = true;
     }
 
-    private void ask(Optional<PeerToken.Loaded> justRead) {
+    private void poll(Optional<PeerToken.Loaded> justRead) {
         if (!closed) {
-            PollSchedule pace = new PollSchedule(interval(), waiting.getAsBoolean());
-            Duration timeout = pace.timeout(tag.isPresent());
+            PollSchedule schedule = new PollSchedule(interval(), waiting.getAsBoolean());
+            Duration timeout = schedule.timeout(tag.isPresent());
             Map<String, String> headers = new HashMap<>();
-            headers.put(PeerRequestSender.HEADER, listener.introduction());
+            headers.put(PeerRequestSender.HEADER, tracker.senderHeader());
             tag.ifPresent(known -> headers.put("If-None-Match", known));
-            if (line.isRelayed()) {
-                headers.put(PeerReportCollector.ABOUT, line.about().value());
+            if (target.isRelayed()) {
+                headers.put(PeerReportCollector.ABOUT, target.about().value());
             } else {
-                listener.checkNotices()
+                tracker.probeCounts()
                         .takeFor(peer)
                         .ifPresent(checks -> headers.put(ProbeRequestCountExchange.HEADER, checks));
             }
@@ -131,27 +131,28 @@ final class PeerPoller implements AutoCloseable {
             Duration within = PeerReportCollector.DEADLINE.plus(timeout);
             // Vert.x times a future that has no context on a thread of Netty's, which then never sleeps for long.
             VertxLoops.succeededOn(vertx.getOrCreateContext())
-                    .compose(_ -> talk(justRead, headers, within))
+                    .compose(_ -> exchange(justRead, headers, within))
                     .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
-                    .transform(heard -> vertx.executeBlocking(
-                            () -> next(pause(pace, handleResult(heard.result(), heard.cause()), began))))
-                    .otherwise(bug -> new Next(pause(pace, Outcome.FAILED, began), Optional.empty()))
+                    .transform(received -> vertx.executeBlocking(
+                            () -> next(pause(schedule, handleResult(received.result(), received.cause()), began))))
+                    .otherwise(bug -> new Next(pause(schedule, Outcome.FAILED, began), Optional.empty()))
                     .onSuccess(this::goOn);
         }
     }
 
-    private Future<Heard> talk(Optional<PeerToken.Loaded> justRead, Map<String, String> headers, Duration within) {
+    private Future<Received> exchange(
+            Optional<PeerToken.Loaded> justRead, Map<String, String> headers, Duration within) {
         return settings.tokenFile()
                 .map(file -> justRead.map(Future::succeededFuture)
                         .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
-                        .compose(known -> new Talk(known, headers, within).begin()))
-                .orElseGet(() -> send(headers, within).map(response -> new Heard(response, false)));
+                        .compose(loaded -> new Exchange(loaded, headers, within).begin()))
+                .orElseGet(() -> send(headers, within).map(response -> new Received(response, false)));
     }
 
-    private Duration pause(PollSchedule pace, Outcome outcome, long began) {
+    private Duration pause(PollSchedule schedule, Outcome outcome, long began) {
         Outcome before = lastOutcome;
         lastOutcome = outcome;
-        return pace.pause(before, outcome, Duration.ofNanos(System.nanoTime() - began));
+        return schedule.pause(before, outcome, Duration.ofNanos(System.nanoTime() - began));
     }
 
     /**
@@ -170,9 +171,9 @@ final class PeerPoller implements AutoCloseable {
 
     private void goOn(Next next) {
         if (next.pause().isZero()) {
-            ask(next.token());
+            poll(next.token());
         } else {
-            vertx.setTimer(Math.max(1, next.pause().toMillis()), again -> ask(Optional.empty()));
+            vertx.setTimer(Math.max(1, next.pause().toMillis()), again -> poll(Optional.empty()));
         }
     }
 
@@ -185,8 +186,8 @@ final class PeerPoller implements AutoCloseable {
                 Math.ceilDiv(TimerCoalescer.pause(settings.interval()).toNanos(), 1_000_000));
     }
 
-    private Future<PeerClient.Answer> send(Map<String, String> headers, Duration within) {
-        return client.get(asked, headers, within, this::beginAnew);
+    private Future<PeerClient.Response> send(Map<String, String> headers, Duration within) {
+        return client.get(pollUrl, headers, within, this::beginAnew);
     }
 
     private void beginAnew() {
@@ -194,23 +195,25 @@ final class PeerPoller implements AutoCloseable {
     }
 
     /** Passes the peer's response, or its failure, to the listener. Runs on a worker thread. */
-    private Outcome handleResult(@Nullable Heard heard, @Nullable Throwable failure) {
+    private Outcome handleResult(@Nullable Received received, @Nullable Throwable failure) {
         if (closed) {
             return Outcome.FAILED;
         }
-        if (heard == null) {
-            return fail(failure == null ? "no answer" : PeerClient.why(failure), failure instanceof NotBelieved);
+        if (received == null) {
+            return fail(
+                    failure == null ? "no answer" : PeerClient.why(failure),
+                    failure instanceof UnauthenticatedResponse);
         }
-        PeerClient.Answer response = heard.response();
+        PeerClient.Response response = received.response();
         if (response.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(response.tag())) {
-            answered(Optional.empty(), heard.byToken());
+            answered(Optional.empty(), received.byToken());
             return Outcome.SAME;
         }
         if (isRemoval(response)) {
-            listener.membership().toldRemoved(peer);
+            tracker.membership().reportedRemoved(peer);
         }
         return response.status() == OK
-                ? acceptReport(response, heard.byToken())
+                ? acceptReport(response, received.byToken())
                 : fail("HTTP " + response.status() + remedy(response));
     }
 
@@ -218,7 +221,7 @@ final class PeerPoller implements AutoCloseable {
      * Returns true if the peer says that this node is removed. The handshake has verified the proof of a response that
      * has one.
      */
-    private boolean isRemoval(PeerClient.Answer response) {
+    private boolean isRemoval(PeerClient.Response response) {
         boolean proven = settings.tokenFile().isEmpty()
                 || AuthenticationInfoHeader.read(response.headers().get(AuthenticationInfoHeader.HEADER))
                         .isPresent();
@@ -227,7 +230,7 @@ final class PeerPoller implements AutoCloseable {
                 && response.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
     }
 
-    private static String remedy(PeerClient.Answer response) {
+    private static String remedy(PeerClient.Response response) {
         return switch (response.status()) {
             case NOT_AUTHORIZED ->
                 ": the peer requires the token in its peers.token_file, which must be the same on" + " all nodes";
@@ -239,17 +242,18 @@ final class PeerPoller implements AutoCloseable {
         };
     }
 
-    private Outcome acceptReport(PeerClient.Answer response, boolean byToken) {
+    private Outcome acceptReport(PeerClient.Response response, boolean byToken) {
         try {
-            NodeReport view = NodeReportJson.read(response.body().getBytes());
-            if (!view.node().couldBe(line.about())) {
-                return fail("it is the sidecar of " + view.node() + ", expected that of " + peer
+            NodeReport received = NodeReportJson.read(response.body().getBytes());
+            if (!received.node().couldBe(target.about())) {
+                return fail("it is the sidecar of " + received.node() + ", expected that of " + peer
                         + "; check that node's address in services.yaml or peers.list");
             }
             tag = response.tag();
             // Unchanged routes keep their object, so that later comparisons succeed by identity.
-            offers = view.offers().equals(offers) ? offers : view.offers();
-            NodeReport report = view.of(line.about()).offering(offers, view.containers(), view.deadProxies());
+            routes = received.routes().equals(routes) ? routes : received.routes();
+            NodeReport report =
+                    received.of(target.about()).withRoutes(routes, received.containers(), received.deadProxies());
             Outcome outcome = lastReport.filter(report::saysTheSameAs).isPresent() ? Outcome.SAME : Outcome.NEWS;
             lastReport = Optional.of(report);
             answered(lastReport, byToken);
@@ -259,11 +263,11 @@ final class PeerPoller implements AutoCloseable {
         }
     }
 
-    private void answered(Optional<NodeReport> news, boolean byToken) {
-        if (line.isRelayed()) {
-            listener.relayed(line.about(), peer, news);
+    private void answered(Optional<NodeReport> report, boolean byToken) {
+        if (target.isRelayed()) {
+            tracker.relayed(target.about(), peer, report);
         } else {
-            listener.answered(peer, news, byToken);
+            tracker.answered(peer, report, byToken);
         }
     }
 
@@ -273,51 +277,52 @@ final class PeerPoller implements AutoCloseable {
 
     private Outcome fail(String why, boolean answered) {
         tag = Optional.empty();
-        if (line.isRelayed()) {
-            listener.unrelayed(line.about());
+        if (target.isRelayed()) {
+            tracker.unrelayed(target.about());
         } else if (answered) {
-            listener.mistaken(peer, url + ": " + why);
+            tracker.answeredWrongly(peer, url + ": " + why);
         } else {
-            listener.failed(peer, url + ": " + why);
+            tracker.failed(peer, url + ": " + why);
         }
         return Outcome.FAILED;
     }
 
     /** One request to the peer, and a second try if the first response showed how the request must be authenticated. */
-    private final class Talk {
-        private final PeerToken.Loaded known;
+    private final class Exchange {
+        private final PeerToken.Loaded loaded;
         private final Duration within;
         private final Map<String, String> headers;
         private final PeerAuthHandshake.Call call;
 
-        Talk(PeerToken.Loaded known, Map<String, String> headers, Duration within) {
+        Exchange(PeerToken.Loaded loaded, Map<String, String> headers, Duration within) {
             this.within = within;
-            this.known = known;
+            this.loaded = loaded;
             this.headers = headers;
-            this.call = new PeerAuthHandshake.Call(peer.value(), known.key(), token.random());
+            this.call = new PeerAuthHandshake.Call(peer.value(), loaded.key(), token.random());
         }
 
-        Future<Heard> begin() {
-            return isTrusted().compose(trusted -> ask(handshake.first(call, trusted), false));
+        Future<Received> begin() {
+            return isTrusted().compose(trusted -> attempt(handshake.first(call, trusted), false));
         }
 
-        private Future<Heard> ask(Ask ask, boolean again) {
+        private Future<Received> attempt(Credentials credentials, boolean again) {
             Map<String, String> all = new HashMap<>(headers);
             if (again) {
                 all.remove(PeerReportCollector.WAIT);
             }
-            switch (ask) {
-                case Ask.Plain nothing -> {}
-                case Ask.Proof(PeerRequestNonces nonces) -> all.put("Authorization", nonces.header(known.key()));
-                case Ask.Token itself -> all.put("Authorization", "Bearer " + known.text());
+            switch (credentials) {
+                case Credentials.Plain nothing -> {}
+                case Credentials.Proof(PeerRequestNonces nonces) ->
+                    all.put("Authorization", nonces.header(loaded.key()));
+                case Credentials.Token itself -> all.put("Authorization", "Bearer " + loaded.text());
             }
             return send(all, within)
                     .compose(response -> isTrusted()
                             .compose(trusted -> response.body().length() == 0
-                                    ? Future.succeededFuture(step(ask, response, again, trusted))
-                                    : vertx.executeBlocking(() -> step(ask, response, again, trusted), false))
+                                    ? Future.succeededFuture(step(credentials, response, again, trusted))
+                                    : vertx.executeBlocking(() -> step(credentials, response, again, trusted), false))
                             .compose(step -> switch (step) {
-                                case Step.Again more -> ask(more.ask(), true);
+                                case Step.Again more -> attempt(more.credentials(), true);
                                 case Step.Taken taken -> taken(response, taken.byToken());
                                 case Step.Refused refused -> refused(response, refused.why());
                             }));
@@ -327,25 +332,27 @@ final class PeerPoller implements AutoCloseable {
          * Advances the handshake. Unless the response is empty this runs on a worker thread, because a peer may send a
          * large body to verify.
          */
-        private Step step(Ask ask, PeerClient.Answer response, boolean again, boolean trusted) {
-            Step step = handshake.after(ask, reply(response), call, again, trusted);
+        private Step step(Credentials credentials, PeerClient.Response response, boolean again, boolean trusted) {
+            Step step = handshake.after(credentials, reply(response), call, again, trusted);
             handshake = step.next();
             return step;
         }
 
-        private Future<Heard> taken(PeerClient.Answer response, boolean byToken) {
+        private Future<Received> taken(PeerClient.Response response, boolean byToken) {
             if (!byToken) {
                 beginAnew();
             }
-            return Future.succeededFuture(new Heard(response, byToken));
+            return Future.succeededFuture(new Received(response, byToken));
         }
 
         /**
          * Closes the connection to a server that is not believed. The real peer may listen there soon, and must get the
          * next request.
          */
-        private Future<Heard> refused(PeerClient.Answer response, String why) {
-            return response.connection().close().transform(closed -> Future.failedFuture(new NotBelieved(why)));
+        private Future<Received> refused(PeerClient.Response response, String why) {
+            return response.connection()
+                    .close()
+                    .transform(closed -> Future.failedFuture(new UnauthenticatedResponse(why)));
         }
 
         /** Returns true if the plain token may be sent to the peer's address now. */
@@ -354,10 +361,10 @@ final class PeerPoller implements AutoCloseable {
                 return Future.succeededFuture(true);
             }
             return client.addresses(url)
-                    .map(addresses -> token.callers().know(addresses, known.key(), callsCountSince));
+                    .map(addresses -> token.callers().know(addresses, loaded.key(), callsCountSince));
         }
 
-        private static Reply reply(PeerClient.Answer response) {
+        private static Reply reply(PeerClient.Response response) {
             return new Reply(
                     response.status(),
                     PeerRequestNonces.nonceIn(

@@ -33,12 +33,12 @@ public final class PeerReportCollector implements AutoCloseable {
 
     private final Vertx vertx;
     private final HostResolver resolver;
-    private final PeerReportTracker listener;
+    private final PeerReportTracker tracker;
     private final PeerToken token;
-    private final Lines direct = new Lines();
+    private final Pollers direct = new Pollers();
     // Relayed requests have a client of their own, because the direct connection to a peer may be held by a waiting
     // request.
-    private final Lines relayed = new Lines();
+    private final Pollers relayed = new Pollers();
     private Map<NodeName, URI> urls = Map.of();
     private @Nullable Peers settings;
     private volatile boolean waiting;
@@ -46,32 +46,32 @@ public final class PeerReportCollector implements AutoCloseable {
     /**
      * Creates an exchange that asks no peer yet.
      *
-     * @param listener is called on a worker thread; calls about one peer never overlap
+     * @param tracker is called on a worker thread; calls about one peer never overlap
      */
-    public PeerReportCollector(Vertx vertx, PeerToken token, PeerReportTracker listener) {
+    public PeerReportCollector(Vertx vertx, PeerToken token, PeerReportTracker tracker) {
         this.vertx = vertx;
         this.token = token;
         this.resolver = HostResolver.forClients(vertx);
-        this.listener = listener;
+        this.tracker = tracker;
     }
 
     /**
      * Polls exactly these peers from now on. Any thread may call this.
      *
-     * @param news true to ask the peers to answer at once when their routes change
+     * @param longPolling true to ask the peers to answer at once when their routes change
      */
-    public synchronized void follow(Peers how, Map<NodeName, URI> desired, boolean news) {
-        waiting = news;
-        if (!how.equals(settings)) {
+    public synchronized void follow(Peers peerSettings, Map<NodeName, URI> desired, boolean longPolling) {
+        waiting = longPolling;
+        if (!peerSettings.equals(settings)) {
             close();
-            settings = how;
+            settings = peerSettings;
         }
         urls = desired;
         direct.keep(
                 desired.entrySet().stream()
                         .map(one -> new PeerPollTarget(one.getKey(), one.getValue(), one.getKey()))
                         .toList(),
-                how,
+                peerSettings,
                 () -> waiting);
     }
 
@@ -79,15 +79,15 @@ public final class PeerReportCollector implements AutoCloseable {
      * Asks for the reports of exactly these nodes, each at the peer that the map gives as its relay. Any thread may
      * call this.
      */
-    synchronized void askOthers(Map<NodeName, NodeName> relays) {
-        Peers how = settings;
-        if (how != null) {
+    synchronized void pollRelays(Map<NodeName, NodeName> relays) {
+        Peers peerSettings = settings;
+        if (peerSettings != null) {
             relayed.keep(
                     relays.entrySet().stream()
                             .flatMap(one -> Stream.ofNullable(urls.get(one.getValue()))
                                     .map(url -> new PeerPollTarget(one.getValue(), url, one.getKey())))
                             .toList(),
-                    how,
+                    peerSettings,
                     () -> false);
         }
     }
@@ -100,22 +100,23 @@ public final class PeerReportCollector implements AutoCloseable {
     }
 
     /** A group of loops that poll peers for their reports, and the HTTP client that they share. */
-    private final class Lines {
+    private final class Pollers {
         private final Map<PeerPollTarget, PeerPoller> open = new HashMap<>();
         private @Nullable PeerClient client;
 
-        void keep(List<PeerPollTarget> desired, Peers how, BooleanSupplier waits) {
+        void keep(List<PeerPollTarget> desired, Peers settings, BooleanSupplier waits) {
             Set<PeerPollTarget> kept = Set.copyOf(desired);
             open.entrySet().stream()
                     .filter(one -> !kept.contains(one.getKey()))
                     .forEach(one -> one.getValue().close());
             open.keySet().retainAll(kept);
             if (!desired.isEmpty()) {
-                PeerClient shared =
-                        client == null ? new PeerClient(vertx, resolver, how, DEADLINE, listener::looked) : client;
+                PeerClient shared = client == null
+                        ? new PeerClient(vertx, resolver, settings, DEADLINE, tracker::onTlsFilesChecked)
+                        : client;
                 client = shared;
-                desired.forEach(line -> open.computeIfAbsent(
-                        line, none -> new PeerPoller(vertx, shared, listener, line, how, token, waits)));
+                desired.forEach(target -> open.computeIfAbsent(
+                        target, none -> new PeerPoller(vertx, shared, tracker, target, settings, token, waits)));
             }
         }
 

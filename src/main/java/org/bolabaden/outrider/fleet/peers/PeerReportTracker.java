@@ -48,33 +48,34 @@ import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
  * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
 public final class PeerReportTracker implements Stage, DiagnosticsProvider, FailedWriteRetrier {
-    private static final long LOOK_MILLIS = 2_000;
+    private static final long ITERATION_MILLIS = 2_000;
     // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth iteration.
-    private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
+    private static final int ITERATIONS_PER_ADDRESS_READ = 15;
 
     private final Vertx vertx;
     private final Inputs inputs;
-    private final Followers followers;
+    private final Listeners listeners;
     private final EventSink events;
     private final InstantSource clock;
     private final PeerToken token = new PeerToken();
-    private final ProbeRequestCountExchange checkNotices = new ProbeRequestCountExchange();
-    private final PeerReportCollector exchange;
+    private final ProbeRequestCountExchange probeCounts = new ProbeRequestCountExchange();
+    private final PeerReportCollector collector;
     private final PeerStoreSync store;
     private final PeerReportsFile file;
     private final Map<NodeName, NodeReport> remembered;
     private final Object changing = new Object();
     private volatile Peers peers = Peers.NONE;
-    private final ObservableValue<LatestPeerReports> facts = new ObservableValue<>(Peers.NONE.facts());
-    private volatile PeerDisagreements differences = PeerDisagreements.NONE;
-    private final BackgroundWriter disk = new BackgroundWriter("peers-file");
-    private final BackgroundWriter rosterDisk = new BackgroundWriter("members-file");
+    private final ObservableValue<LatestPeerReports> latestReports = new ObservableValue<>(Peers.NONE.latestReports());
+    private volatile PeerDisagreements disagreements = PeerDisagreements.NONE;
+    private final BackgroundWriter reportsWriter = new BackgroundWriter("peers-file");
+    private final BackgroundWriter membersWriter = new BackgroundWriter("members-file");
     private final FleetMembershipManager membership;
-    private final AtomicLong looks = new AtomicLong();
+    private final AtomicLong iterations = new AtomicLong();
     private volatile Optional<NodeSettings> settings = Optional.empty();
-    // The iterations in a row in which this node was removed and had no router to another node. Traefik needs a moment to
+    // The iterations in a row in which this node was removed and had no router to another node. Traefik needs a moment
+    // to
     // load its files.
-    private final AtomicLong looksWithdrawn = new AtomicLong();
+    private final AtomicLong iterationsWithdrawn = new AtomicLong();
     private final FailureReportingStateWriter stateWriter;
     private Optional<Long> timer = Optional.empty();
     private volatile boolean started;
@@ -84,8 +85,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      *
      * @param own supplies this node's present report
      * @param drains supplies all drains in force, from this node or another; it must be quick
-     * @param edition supplies the registry version that this node offers
-     * @param sharing assigns the checks to nodes, if the fleet has a store
+     * @param version supplies the registry version that this node offers
+     * @param deduplicator assigns the checks to nodes, if the fleet has a store
      * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
      *     with a primary
      */
@@ -93,35 +94,36 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             Supplier<NodeReport> own,
             Supplier<Configuration> running,
             Supplier<Drains> drains,
-            Supplier<Optional<RegistryVersion>> edition,
-            Supplier<HealthCheckDeduplicator> sharing,
+            Supplier<Optional<RegistryVersion>> version,
+            Supplier<HealthCheckDeduplicator> deduplicator,
             Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {}
 
     /**
-     * Who is told of changes in the peers' reports. None is called before the stage has started, and only the last may block.
+     * Who is told of changes in the peers' reports. None is called before the stage has started, and only the last may
+     * block.
      *
      * @param planner is run when the peers' drains change
      * @param routing is run when the peers, or the routes that they share, change
      * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
      * @param registry is run every few seconds, since what the peers have told may end a hold
      */
-    public record Followers(Runnable planner, Runnable routing, Runnable certificates, Runnable registry) {}
+    public record Listeners(Runnable planner, Runnable routing, Runnable certificates, Runnable registry) {}
 
     /** Creates the stage with the peers' saved reports. It asks no peer yet. */
     public PeerReportTracker(
             Vertx vertx,
             NodeSettings first,
             Inputs inputs,
-            Followers followers,
+            Listeners listeners,
             EventSink events,
             InstantSource clock) {
         Path stateDirectory = first.stateDir();
         this.vertx = vertx;
         this.inputs = inputs;
-        this.followers = followers;
+        this.listeners = listeners;
         this.events = events;
         this.clock = clock;
-        this.exchange = new PeerReportCollector(vertx, token, this);
+        this.collector = new PeerReportCollector(vertx, token, this);
         this.store = new PeerStoreSync(vertx, inputs, events, clock, this::change);
         this.file = PeerReportsFile.in(stateDirectory);
         this.stateWriter = new FailureReportingStateWriter(
@@ -133,7 +135,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
                 new FleetMembershipManager.Inputs(
                         this::fleet,
                         () -> LocalInterfaceAddresses.read().reachable(),
-                        rosterDisk::submit,
+                        membersWriter::submit,
                         this::onMembersChanged),
                 events,
                 clock);
@@ -152,7 +154,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private void onMembersChanged() {
         // The first member list is an input of the routing, which does not exist yet.
         if (started) {
-            followers.routing().run();
+            listeners.routing().run();
         }
     }
 
@@ -160,25 +162,25 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     public void start() {
         started = true;
         timer = Optional.of(vertx.setPeriodic(
-                TimerCoalescer.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
-                LOOK_MILLIS,
-                tick -> vertx.executeBlocking(this::look, false)));
+                TimerCoalescer.millisToNext(Duration.ofMillis(ITERATION_MILLIS)),
+                ITERATION_MILLIS,
+                tick -> vertx.executeBlocking(this::iterate, false)));
     }
 
-    private PeerDisagreements look() {
-        if (looks.incrementAndGet() % LOOKS_AN_ADDRESS_HOLDS == 0
-                && !peers.members().isEmpty()) {
+    private PeerDisagreements iterate() {
+        if (iterations.incrementAndGet() % ITERATIONS_PER_ADDRESS_READ == 0
+                && !peers.all().isEmpty()) {
             membership.readAddresses();
         }
         membership.tidy();
-        looksWithdrawn.set(membership.isRemoved() && !passesOn() ? looksWithdrawn.get() + 1 : 0);
-        followers.registry().run();
-        return peers.members().isEmpty() && differences.equals(PeerDisagreements.NONE)
-                ? differences
+        iterationsWithdrawn.set(membership.isRemoved() && !passesOn() ? iterationsWithdrawn.get() + 1 : 0);
+        listeners.registry().run();
+        return peers.all().isEmpty() && disagreements.equals(PeerDisagreements.NONE)
+                ? disagreements
                 : compare(
                         inputs.own().get(),
                         inputs.running().get(),
-                        inputs.sharing().get().duties());
+                        inputs.deduplicator().get().assignment());
     }
 
     private boolean passesOn() {
@@ -196,32 +198,32 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Returns what this node says of itself in each request to a peer. */
-    String introduction() {
-        return membership.header(inputs.edition().get(), looksWithdrawn.get() > 1);
+    String senderHeader() {
+        return membership.header(inputs.version().get(), iterationsWithdrawn.get() > 1);
     }
 
     /**
      * Returns true until each peer has answered or failed once. This node does not know so long whether it was removed
      * while it was away.
      */
-    public boolean isAsking() {
+    public boolean awaitsFirstPolls() {
         Peers now = peers;
         return settings.isEmpty()
                 || (!now.isShared()
-                        && now.members().stream()
+                        && now.all().stream()
                                 .anyMatch(peer -> peer.contact() == Peer.Contact.UNKNOWN && peer.failures() == 0));
     }
 
     /** Returns what the routing needs of the peers. */
-    public LatestPeerReports facts() {
-        return facts.get().within(membership.isRemoved(), membership.closedAddresses());
+    public LatestPeerReports latestReports() {
+        return latestReports.get().within(membership.isRemoved(), membership.closedAddresses());
     }
 
     @Override
     public List<Cause> causes(Instant now) {
         return Stream.concat(
                         membership.causes(now).stream(),
-                        differences.causes(inputs.edition().get().isPresent(), now).stream())
+                        disagreements.causes(inputs.version().get().isPresent(), now).stream())
                 .toList();
     }
 
@@ -233,7 +235,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         change(now -> now.following(desired, remembered, byStore, clock.instant()));
         settings = Optional.of(running.settings());
         Optional<HealthCheckTlsSettings.Credentials> own = running.settings().clientCredentials();
-        exchange.follow(
+        collector.follow(
                 running.settings().peers().showing(own),
                 byStore ? Map.of() : desired,
                 running.settings().discovery().isPresent());
@@ -241,8 +243,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Returns the counts by which the nodes tell each other of their checks. */
-    public ProbeRequestCountExchange checkNotices() {
-        return checkNotices;
+    public ProbeRequestCountExchange probeCounts() {
+        return probeCounts;
     }
 
     /**
@@ -260,27 +262,27 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         store.publishSoon();
     }
 
-    private PeerDisagreements compare(NodeReport own, Configuration running, HealthCheckAssignment duties) {
+    private PeerDisagreements compare(NodeReport own, Configuration running, HealthCheckAssignment assignment) {
         PeerDisagreements.Step step =
-                differences.look(own, running.registry().backends(), peers, duties, clock.instant());
-        differences = step.next();
+                disagreements.after(own, running.registry().backends(), peers, assignment, clock.instant());
+        disagreements = step.next();
         step.events().forEach(events::emit);
-        return differences;
+        return disagreements;
     }
 
     /**
      * Records a good response from a peer.
      *
-     * @param news its report; empty if that is unchanged
+     * @param report its report; empty if that is unchanged
      * @param byToken true if the peer had to be sent the plain token
      */
-    void answered(NodeName peer, Optional<NodeReport> news, boolean byToken) {
-        change(now -> now.answered(peer, news, clock.instant()).sentToken(peer, byToken));
+    void answered(NodeName peer, Optional<NodeReport> report, boolean byToken) {
+        change(now -> now.answered(peer, report, clock.instant()).sentToken(peer, byToken));
     }
 
     /** Records that a peer's address gave a wrong response. */
-    void mistaken(NodeName peer, String why) {
-        change(now -> now.mistaken(peer, why, clock.instant()));
+    void answeredWrongly(NodeName peer, String why) {
+        change(now -> now.answeredWrongly(peer, why, clock.instant()));
     }
 
     /** Records that a peer did not answer. */
@@ -292,8 +294,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      * Records a report that another peer has relayed for one that does not answer this node. It is empty if
      * unchanged.
      */
-    void relayed(NodeName peer, NodeName by, Optional<NodeReport> news) {
-        change(now -> now.relayed(peer, by, news, clock.instant()));
+    void relayed(NodeName peer, NodeName by, Optional<NodeReport> report) {
+        change(now -> now.relayed(peer, by, report, clock.instant()));
     }
 
     /** Records that a peer's report could not be fetched through a relay. */
@@ -302,8 +304,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Reports that the certificates for requests to peers were replaced, or cannot be used. */
-    void looked(ReloadingTlsFiles.Look look) {
-        TlsFileReloadEvents.of("peers", look).ifPresent(events::emit);
+    void onTlsFilesChecked(ReloadingTlsFiles.Result result) {
+        TlsFileReloadEvents.of("peers", result).ifPresent(events::emit);
     }
 
     private void change(UnaryOperator<Peers> step) {
@@ -313,14 +315,14 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             peers = after;
             boolean same = after.areAsBefore(before);
             if (!same) {
-                facts.set(after.facts());
-                membership.publishEditions();
+                latestReports.set(after.latestReports());
+                membership.publishVersions();
             }
-            after.members().stream()
+            after.all().stream()
                     .filter(peer -> peer.answersDirectly()
                             && !before.of(peer.node()).map(Peer::heard).equals(Optional.of(peer.heard())))
-                    .forEach(peer -> peer.view().ifPresent(report -> membership.answered(peer.node(), report)));
-            exchange.askOthers(after.relays());
+                    .forEach(peer -> peer.lastReport().ifPresent(report -> membership.answered(peer.node(), report)));
+            collector.pollRelays(after.relays());
             PeerEvents.between(before, after, inputs.drains().get(), clock.instant())
                     .forEach(events::emit);
             store.changed(before, after);
@@ -333,21 +335,21 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private void tellFollowers(Peers before, Peers after) {
         if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
             keep();
-            followers.planner().run();
-            followers.routing().run();
+            listeners.planner().run();
+            listeners.routing().run();
         }
-        if (!before.offers().equals(after.offers())
+        if (!before.routesByNode().equals(after.routesByNode())
                 || !PeerLiveness.of(before).equals(PeerLiveness.of(after))
                 || !before.healthyRoutes().equals(after.healthyRoutes())) {
-            followers.routing().run();
+            listeners.routing().run();
         }
         if (!PeerSecretsFetcher.of(before).equals(PeerSecretsFetcher.of(after))) {
-            followers.certificates().run();
+            listeners.certificates().run();
         }
     }
 
     private void keep() {
-        disk.submit(() -> stateWriter.write(() -> file.write(peers)));
+        reportsWriter.submit(() -> stateWriter.write(() -> file.write(peers)));
     }
 
     @Override
@@ -373,17 +375,17 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /** Registers the meters of the peers and of their store. */
-    public void register(DynamicLabelMeters meters, Supplier<String> registry, HealthCheckDeduplicator observers) {
-        new PeerMetrics(this::fleet, registry, () -> differences, store::isTrusted, observers::observed)
+    public void register(DynamicLabelMeters meters, Supplier<String> registry, HealthCheckDeduplicator deduplicator) {
+        new PeerMetrics(this::fleet, registry, () -> disagreements, store::isTrusted, deduplicator::observed)
                 .register(meters);
     }
 
     @Override
     public void close() {
-        disk.close();
-        rosterDisk.close();
+        reportsWriter.close();
+        membersWriter.close();
         timer.ifPresent(vertx::cancelTimer);
-        exchange.close();
+        collector.close();
         store.close();
     }
 }

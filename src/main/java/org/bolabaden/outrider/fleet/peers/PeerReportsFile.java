@@ -50,8 +50,8 @@ public record PeerReportsFile(Path path) {
     public void write(Peers peers) throws IOException {
         FILE.write(
                 path,
-                new Stored(peers.members().stream()
-                        .flatMap(peer -> peer.view().stream())
+                new Stored(peers.all().stream()
+                        .flatMap(peer -> peer.lastReport().stream())
                         .map(NodeReportJson::of)
                         .toList()));
     }

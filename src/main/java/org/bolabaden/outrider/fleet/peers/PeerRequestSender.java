@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param node the caller's name; releases up to 0946195 do not send it
  * @param source the address that the request comes from
  * @param port the port of the caller's HTTP interface
- * @param edition the registry that the caller offers
+ * @param version the registry that the caller offers
  * @param withdrawn true if the caller knows that it was removed, and passes no more connections on
  */
 public record PeerRequestSender(
-        Optional<NodeName> node, String source, int port, Optional<RegistryVersion> edition, boolean withdrawn) {
+        Optional<NodeName> node, String source, int port, Optional<RegistryVersion> version, boolean withdrawn) {
     /** The request header. Its value has four words, and a later release may add more. */
     public static final String HEADER = "X-Outrider-From";
 
     private static final Pattern VALUE = Pattern.compile("(\\S+) ([0-9]{1,5}) (\\S+) (\\S+).*");
     private static final String WITHDRAWN = "withdrawn";
 
-    static String header(NodeName self, int port, Optional<RegistryVersion> edition, boolean withdrawn) {
-        return self + " " + port + " " + edition.map(RegistryVersion::toString).orElse("-") + " "
+    static String header(NodeName self, int port, Optional<RegistryVersion> version, boolean withdrawn) {
+        return self + " " + port + " " + version.map(RegistryVersion::toString).orElse("-") + " "
                 + (withdrawn ? WITHDRAWN : "serving");
     }
 

@@ -35,19 +35,19 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
 
     private final Vertx vertx;
     private final HostResolver resolver;
-    private final PeerReportTracker peers;
+    private final PeerReportTracker tracker;
     private final Supplier<NodeSettings> settings;
 
-    public PeerSecretsFetcher(Vertx vertx, PeerReportTracker peers, Supplier<NodeSettings> settings) {
+    public PeerSecretsFetcher(Vertx vertx, PeerReportTracker tracker, Supplier<NodeSettings> settings) {
         this.vertx = vertx;
         this.resolver = HostResolver.forClients(vertx);
-        this.peers = peers;
+        this.tracker = tracker;
         this.settings = settings;
     }
 
     /** Returns each peer's report of its certificates, and whether the peer answers. */
     static List<PeerCertificateStatus> of(Peers peers) {
-        return peers.members().stream()
+        return peers.all().stream()
                 .map(peer -> new PeerCertificateStatus(
                         peer.node(),
                         switch (peer.contact()) {
@@ -55,13 +55,13 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
                             case UP -> PeerCertificateStatus.Contact.UP;
                             case DOWN -> PeerCertificateStatus.Contact.DOWN;
                         },
-                        peer.heardView().flatMap(NodeReport::certificates)))
+                        peer.heardReport().flatMap(NodeReport::certificates)))
                 .toList();
     }
 
     @Override
     public List<PeerCertificateStatus> all() {
-        return of(peers.fleet());
+        return of(tracker.fleet());
     }
 
     @Override
@@ -70,23 +70,23 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     @Override
-    public Map<NodeName, RegistryVersion> editions() {
-        return peers.membership().editions();
+    public Map<NodeName, RegistryVersion> versions() {
+        return tracker.membership().versions();
     }
 
     @Override
     public boolean isListed(NodeName node) {
-        return peers.membership().isListed(node);
+        return tracker.membership().isListed(node);
     }
 
     @Override
     public KnownNodes known() {
-        return peers.membership().known();
+        return tracker.membership().known();
     }
 
     @Override
-    public String fetchEdition(NodeName peer) throws IOException, InterruptedException {
-        PeerRequestSender sender = peers.membership().fetchable().get(peer);
+    public String fetchVersion(NodeName peer) throws IOException, InterruptedException {
+        PeerRequestSender sender = tracker.membership().fetchable().get(peer);
         return sealed(
                 peer,
                 sender == null ? listedAt(peer) : callingFrom(sender),
@@ -95,7 +95,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     }
 
     private String listedAt(NodeName peer) throws IOException {
-        URI url = peers.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is not a peer"));
+        URI url = tracker.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is not a peer"));
         return url.toString().replaceFirst("/+$", "");
     }
 
@@ -111,47 +111,47 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
     private String sealed(NodeName peer, String base, String path, String what)
             throws IOException, InterruptedException {
         NodeSettings now = settings.get();
-        EncryptedKeyExchange seal = new EncryptedKeyExchange();
+        EncryptedKeyExchange exchange = new EncryptedKeyExchange();
         PeerHmacKey key = EncryptedKeyExchange.keyOf(
-                peers.token().keyForCertificates(now.peers().tokenFile()), what, seal.publicKey());
+                tracker.token().keyForCertificates(now.peers().tokenFile()), what, exchange.publicKey());
         String url = base + path;
-        NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
-        try (PeerClient client = new PeerClient(vertx, resolver, how, DEADLINE, look -> {})) {
-            PeerClient.Answer first = ask(client, url, Map.of());
+        NodeSettings.Peers settings = now.peers().showing(now.clientCredentials());
+        try (PeerClient client = new PeerClient(vertx, resolver, settings, DEADLINE, result -> {})) {
+            PeerClient.Response first = get(client, url, Map.of());
             String nonce = PeerRequestNonces.nonceIn(
                             String.join(", ", first.headers().getAll("WWW-Authenticate")))
                     .orElseThrow(() -> refusal(first));
             PeerRequestNonces nonces =
-                    new PeerRequestNonces(peer.value(), nonce, peers.token().random());
-            PeerClient.Answer response = ask(
+                    new PeerRequestNonces(peer.value(), nonce, tracker.token().random());
+            PeerClient.Response response = get(
                     client,
                     url,
                     Map.of(
                             "Authorization",
                             nonces.header(key),
                             EncryptedKeyExchange.HEADER,
-                            seal.publicKey(),
+                            exchange.publicKey(),
                             PeerRequestSender.HEADER,
-                            peers.introduction()));
+                            tracker.senderHeader()));
             if (response.status() != OK) {
                 throw refusal(response);
             }
-            return seal.open(response.body().toString(), key, nonces);
+            return exchange.open(response.body().toString(), key, nonces);
         } catch (GeneralSecurityException foreign) {
             throw new IOException("the answer is not encrypted with the token of peers.token_file", foreign);
         }
     }
 
-    private PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
+    private PeerClient.Response get(PeerClient client, String url, Map<String, String> headers)
             throws IOException, InterruptedException {
-        Promise<PeerClient.Answer> response = Promise.promise();
+        Promise<PeerClient.Response> response = Promise.promise();
         // The whole request runs on one event loop. From this thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
                 .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(response));
         return VertxHttpClient.await(response.future(), DEADLINE);
     }
 
-    private static IOException refusal(PeerClient.Answer response) {
+    private static IOException refusal(PeerClient.Response response) {
         return new IOException("HTTP " + response.status()
                 + (response.status() == NOT_AUTHORIZED
                         ? ": it has a different token in peers.token_file"

@@ -95,17 +95,17 @@ public abstract class PeerStoreClient implements AutoCloseable {
     public final void publish(NodeReport report) {
         post(() -> {
             StoredNodeReport next = StoredNodeReport.of(report);
-            boolean news = own == null || !own.tag().equals(next.tag());
+            boolean changed = own == null || !own.tag().equals(next.tag());
             own = next;
             published = Deadline.now();
-            if (news) {
+            if (changed) {
                 now();
             }
         });
     }
 
     /** Returns this node's report for the store; null if none was published or it has expired. */
-    final @Nullable StoredNodeReport word() {
+    final @Nullable StoredNodeReport ownReport() {
         return published.plus(interval.multipliedBy(LIVES)).hasPassed() ? null : own;
     }
 
@@ -160,7 +160,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     }
 
     /** Passes the peers' stored states to the listener. */
-    final void tell(Map<NodeName, StoredPeerState> states) {
+    final void notifyListener(Map<NodeName, StoredPeerState> states) {
         if (!states.isEmpty()) {
             inOrder(() -> listener.heard(states));
         }

@@ -35,14 +35,14 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
     private final AtomicBoolean publishScheduled = new AtomicBoolean();
-    private volatile @Nullable Line line;
+    private volatile @Nullable OpenStore store;
     private volatile Peers peers = Peers.NONE;
     private volatile boolean trusted;
     private int failures;
     private Instant since;
 
     /** The open client of the store, with the settings that it was made from. */
-    private record Line(NodeSettings.Peers settings, PeerStoreClient carrier, long timer) {}
+    private record OpenStore(NodeSettings.Peers settings, PeerStoreClient client, long timer) {}
 
     /**
      * Creates the connection, which publishes nothing yet.
@@ -66,24 +66,24 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     /** Follows these peers from now on, through the store that the settings name. */
     synchronized void follow(Configuration running, Set<NodeName> peers) {
         NodeSettings.Peers desired = running.settings().peers();
-        Line open = line;
+        OpenStore open = store;
         if (open != null && !open.settings().equals(desired)) {
-            open.carrier().close();
+            open.client().close();
             vertx.cancelTimer(open.timer());
-            line = null;
+            store = null;
             trusted = false;
         }
-        if (line == null && desired.store().isPresent()) {
-            PeerStoreClient carrier = openClient(
+        if (store == null && desired.store().isPresent()) {
+            PeerStoreClient client = openClient(
                     desired, desired.store().get(), running.settings().node());
             long timer = vertx.setPeriodic(desired.interval().toMillis(), tick -> publishSoon());
-            line = new Line(desired, carrier, timer);
+            store = new OpenStore(desired, client, timer);
             failures = 0;
             since = clock.instant();
             publishSoon();
         }
-        if (line != null) {
-            line.carrier().follow(peers);
+        if (store != null) {
+            store.client().follow(peers);
         }
         share();
     }
@@ -102,7 +102,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
 
     /** Publishes this node's present report soon. Calls in quick succession are merged. */
     void publishSoon() {
-        if (line != null && publishScheduled.compareAndSet(false, true)) {
+        if (store != null && publishScheduled.compareAndSet(false, true)) {
             vertx.setTimer(SOON_MILLIS, now -> {
                 publishScheduled.set(false);
                 vertx.executeBlocking(this::publish, false);
@@ -111,13 +111,13 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     }
 
     private @Nullable Void publish() {
-        Line open;
+        OpenStore open;
         synchronized (this) {
-            open = line;
+            open = store;
         }
-        HealthCheckDeduplicator sharing = inputs.sharing().get();
-        if (open != null && sharing.isChecking()) {
-            open.carrier().publish(sharing.telling(inputs.own().get()));
+        HealthCheckDeduplicator deduplicator = inputs.deduplicator().get();
+        if (open != null && deduplicator.isChecking()) {
+            open.client().publish(deduplicator.forStore(inputs.own().get()));
         }
         return null;
     }
@@ -128,11 +128,11 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         if (!before.alive().equals(after.alive())) {
             share();
         }
-        inputs.sharing().get().heard(before, after);
+        inputs.deduplicator().get().onPeersChanged(before, after);
     }
 
     private void share() {
-        inputs.sharing().get().share(peers, trusted);
+        inputs.deduplicator().get().share(peers, trusted);
     }
 
     @Override
@@ -166,7 +166,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
                     .reason(why + "; this node checks every backend itself, existing drains stay in"
                             + " force, and new drains reach the peers when the store is back"));
             change.accept(
-                    now -> now.isShared() ? now.blind("the store is out of reach: " + why, clock.instant()) : now);
+                    now -> now.isShared() ? now.unknown("the store is out of reach: " + why, clock.instant()) : now);
         }
     }
 
@@ -177,11 +177,11 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
 
     @Override
     public synchronized void close() {
-        Line open = line;
+        OpenStore open = store;
         if (open != null) {
-            open.carrier().close();
+            open.client().close();
             vertx.cancelTimer(open.timer());
-            line = null;
+            store = null;
         }
     }
 }

@@ -37,31 +37,31 @@ public final class Peers implements PeerDrainSupplier {
     /** The peers of a node that is alone. */
     public static final Peers NONE = new Peers(Map.of(), false);
 
-    private final Map<NodeName, Peer> members;
+    private final Map<NodeName, Peer> byNode;
     private final boolean shared;
     private final Drains made;
     private final Set<DrainId> revoked;
 
-    private Peers(Map<NodeName, Peer> members, boolean shared) {
-        this.members = members;
+    private Peers(Map<NodeName, Peer> byNode, boolean shared) {
+        this.byNode = byNode;
         this.shared = shared;
         Drains drains = Drains.NONE;
         Set<DrainId> ended = new HashSet<>();
-        for (Peer peer : members.values()) {
-            if (peer.view().isPresent()) {
-                for (Drain drain : peer.view().get().drains().drains().all()) {
+        for (Peer peer : byNode.values()) {
+            if (peer.lastReport().isPresent()) {
+                for (Drain drain : peer.lastReport().get().drains().drains().all()) {
                     drains = drains.with(drain);
                 }
-                ended.addAll(peer.view().get().drains().revoked());
+                ended.addAll(peer.lastReport().get().drains().revoked());
             }
         }
-        made = drains.holding(members.values().stream().flatMap(Peers::holdsOf).toList());
+        made = drains.withHolds(byNode.values().stream().flatMap(Peers::holdsOf).toList());
         revoked = Set.copyOf(ended);
     }
 
     /** Unlike a drain, a hold ends with the Outrider that has it. */
     private static Stream<SiteHold> holdsOf(Peer peer) {
-        return peer.heardView().filter(_ -> peer.up()).stream()
+        return peer.heardReport().filter(_ -> peer.up()).stream()
                 .flatMap(report -> report.drains().drains().holds().stream())
                 .map(hold -> SiteHold.locking(hold.id(), peer.node(), hold.locked(), hold.held()));
     }
@@ -70,10 +70,10 @@ public final class Peers implements PeerDrainSupplier {
      * Returns the peers that answer, and have not confirmed this node's hold yet. An earlier release is not waited for.
      */
     public List<NodeName> unawareOf(SiteHold hold) {
-        return members.values().stream()
+        return byNode.values().stream()
                 .filter(Peer::up)
-                .filter(peer -> peer.view()
-                        .flatMap(report -> report.drains().heardHolds())
+                .filter(peer -> peer.lastReport()
+                        .flatMap(report -> report.drains().knownHolds())
                         .filter(heard -> !heard.contains(hold.id()))
                         .isPresent())
                 .map(Peer::node)
@@ -81,12 +81,12 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /** Returns all peers, in the order in which they are configured. */
-    public Collection<Peer> members() {
-        return members.values();
+    public Collection<Peer> all() {
+        return byNode.values();
     }
 
     public Optional<Peer> of(NodeName node) {
-        return Optional.ofNullable(members.get(node));
+        return Optional.ofNullable(byNode.get(node));
     }
 
     /**
@@ -107,11 +107,11 @@ public final class Peers implements PeerDrainSupplier {
 
     /** Returns true if only the times of the last responses differ. */
     boolean areAsBefore(Peers before) {
-        if (shared != before.shared || members.size() != before.members.size()) {
+        if (shared != before.shared || byNode.size() != before.byNode.size()) {
             return false;
         }
-        Iterator<Peer> earlier = before.members.values().iterator();
-        for (Peer peer : members.values()) {
+        Iterator<Peer> earlier = before.byNode.values().iterator();
+        for (Peer peer : byNode.values()) {
             if (!peer.isAsBefore(earlier.next())) {
                 return false;
             }
@@ -126,30 +126,30 @@ public final class Peers implements PeerDrainSupplier {
 
     /** Returns the names of the peers that are up. */
     public Set<NodeName> alive() {
-        return members.values().stream().filter(Peer::up).map(Peer::node).collect(Collectors.toUnmodifiableSet());
+        return byNode.values().stream().filter(Peer::up).map(Peer::node).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the peers after a reading of the store. States of nodes that are not peers are ignored. */
     public Peers heard(Map<NodeName, StoredPeerState> states, Instant now) {
-        Map<NodeName, Peer> next = new LinkedHashMap<>(members);
+        Map<NodeName, Peer> next = new LinkedHashMap<>(byNode);
         states.forEach((node, state) -> next.computeIfPresent(node, (same, peer) -> switch (state) {
-            case StoredPeerState.Same said -> peer.answered(Optional.empty(), now);
-            case StoredPeerState.News said -> peer.answered(Optional.of(said.report()), now);
+            case StoredPeerState.Same stored -> peer.answered(Optional.empty(), now);
+            case StoredPeerState.Changed stored -> peer.answered(Optional.of(stored.report()), now);
             case StoredPeerState.Absent gone -> peer.absent(now);
         }));
         return new Peers(next, shared);
     }
 
     /** Returns the peers with unknown contact, for the time in which the store is out of reach. */
-    public Peers blind(String why, Instant now) {
-        Map<NodeName, Peer> next = new LinkedHashMap<>(members);
+    public Peers unknown(String why, Instant now) {
+        Map<NodeName, Peer> next = new LinkedHashMap<>(byNode);
         next.replaceAll((node, peer) -> peer.unknown(why, now));
         return new Peers(next, shared);
     }
 
     /** Returns the peers after one of them answered. The report is empty if unchanged. */
-    public Peers answered(NodeName node, Optional<NodeReport> news, Instant now) {
-        return changed(node, peer -> peer.answered(news, now));
+    public Peers answered(NodeName node, Optional<NodeReport> report, Instant now) {
+        return changed(node, peer -> peer.answered(report, now));
     }
 
     /** Returns the peers with a note of whether that one is sent the plain token. */
@@ -163,13 +163,13 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /** Returns the peers after one of them, or a program that listens in its place, gave a wrong response. */
-    Peers mistaken(NodeName node, String why, Instant now) {
+    Peers answeredWrongly(NodeName node, String why, Instant now) {
         return changed(node, peer -> peer.failed(why, true, now));
     }
 
     /** Returns the peers after {@code by} relayed the report of {@code node}. The report is empty if unchanged. */
-    Peers relayed(NodeName node, NodeName by, Optional<NodeReport> news, Instant now) {
-        return changed(node, peer -> peer.relayed(by, news, now));
+    Peers relayed(NodeName node, NodeName by, Optional<NodeReport> report, Instant now) {
+        return changed(node, peer -> peer.relayed(by, report, now));
     }
 
     /**
@@ -178,7 +178,7 @@ public final class Peers implements PeerDrainSupplier {
      */
     Peers withoutLostRelays(Instant now) {
         Peers next = this;
-        for (Peer peer : members.values()) {
+        for (Peer peer : byNode.values()) {
             if (peer.relay().filter(by -> !relaysTo(peer).contains(by)).isPresent()) {
                 next = next.unrelayed(peer.node(), now);
             }
@@ -197,8 +197,9 @@ public final class Peers implements PeerDrainSupplier {
      */
     Map<NodeName, NodeName> relays() {
         Map<NodeName, NodeName> relays = new LinkedHashMap<>();
-        for (Peer peer : members.values()) {
-            List<NodeName> candidates = shared || peer.failures() == 0 || peer.mistaken() ? List.of() : relaysTo(peer);
+        for (Peer peer : byNode.values()) {
+            List<NodeName> candidates =
+                    shared || peer.failures() == 0 || peer.wrongResponse() ? List.of() : relaysTo(peer);
             if (!candidates.isEmpty()) {
                 relays.put(peer.node(), peer.relay().orElse(candidates.get(peer.failures() % candidates.size())));
             }
@@ -207,11 +208,11 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     private List<NodeName> relaysTo(Peer peer) {
-        return members.values().stream()
+        return byNode.values().stream()
                 .filter(other -> !other.node().equals(peer.node())
                         && other.up()
                         && other.relay().isEmpty())
-                .filter(other -> other.view()
+                .filter(other -> other.lastReport()
                         .filter(report -> Boolean.TRUE.equals(report.sees().get(peer.node())))
                         .isPresent())
                 .map(Peer::node)
@@ -219,11 +220,11 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     private Peers changed(NodeName node, UnaryOperator<Peer> change) {
-        Peer before = members.get(node);
+        Peer before = byNode.get(node);
         if (before == null) {
             return this;
         }
-        Map<NodeName, Peer> next = new LinkedHashMap<>(members);
+        Map<NodeName, Peer> next = new LinkedHashMap<>(byNode);
         next.put(node, change.apply(before));
         return new Peers(next, shared);
     }
@@ -240,12 +241,12 @@ public final class Peers implements PeerDrainSupplier {
      */
     public Map<NodeName, Instant> lost(NodeName self) {
         Map<NodeName, Instant> lost = new LinkedHashMap<>();
-        int nodes = members.size() + 1;
-        for (Peer peer : members.values()) {
+        int nodes = byNode.size() + 1;
+        for (Peer peer : byNode.values()) {
             if (peer.contact() == Peer.Contact.DOWN) {
-                long others = members.values().stream()
+                long others = byNode.values().stream()
                         .filter(Peer::up)
-                        .flatMap(other -> other.view().stream())
+                        .flatMap(other -> other.lastReport().stream())
                         .filter(report -> shared || (misses(report, peer.node()) && !misses(report, self)))
                         .count();
                 if (2 * (others + 1) > nodes) {
@@ -261,9 +262,9 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /** Returns the Traefik routes shared by each peer that was heard since this process began. */
-    public Map<NodeName, Optional<NodeRoutes>> offers() {
+    public Map<NodeName, Optional<NodeRoutes>> routesByNode() {
         Map<NodeName, Optional<NodeRoutes>> all = new LinkedHashMap<>();
-        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> all.put(node, report.offers())));
+        byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> all.put(node, report.routes())));
         return all;
     }
 
@@ -273,28 +274,28 @@ public final class Peers implements PeerDrainSupplier {
      */
     public Map<NodeName, Set<String>> healthyRoutes() {
         Map<NodeName, Set<String>> all = new LinkedHashMap<>();
-        members.forEach((node, peer) -> {
+        byNode.forEach((node, peer) -> {
             if (peer.up()) {
-                peer.view().ifPresent(report -> all.put(node, report.healthyRoutes()));
+                peer.lastReport().ifPresent(report -> all.put(node, report.healthyRoutes()));
             }
         });
         return all;
     }
 
     /** Returns what the routing needs of the peers' reports. */
-    public LatestPeerReports facts() {
+    public LatestPeerReports latestReports() {
         Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
-        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> ages.put(node, report.ages())));
+        byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> ages.put(node, report.ages())));
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
-        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> gone.put(node, report.gone())));
+        byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> gone.put(node, report.gone())));
         return new LatestPeerReports(
-                        offers(),
+                        routesByNode(),
                         containers(),
                         ages,
                         gone,
-                        members.values().stream()
+                        byNode.values().stream()
                                 .filter(peer -> peer.failures() > 0
-                                        && !peer.mistaken()
+                                        && !peer.wrongResponse()
                                         && peer.relay().isEmpty())
                                 .map(Peer::node)
                                 .collect(Collectors.toSet()))
@@ -303,7 +304,7 @@ public final class Peers implements PeerDrainSupplier {
 
     private PeerHolderReports holders() {
         Map<NodeName, Optional<HolderReport>> reports = new LinkedHashMap<>();
-        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> reports.put(node, report.holders())));
+        byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> reports.put(node, report.holders())));
         return new PeerHolderReports(
                 reports,
                 those(peer ->
@@ -311,21 +312,21 @@ public final class Peers implements PeerDrainSupplier {
                 those(peer -> peer.heard().isEmpty() && peer.fault().isEmpty()));
     }
 
-    private Set<NodeName> those(Predicate<Peer> desired) {
-        return members.values().stream().filter(desired).map(Peer::node).collect(Collectors.toSet());
+    private Set<NodeName> those(Predicate<Peer> filter) {
+        return byNode.values().stream().filter(filter).map(Peer::node).collect(Collectors.toSet());
     }
 
     /** Returns the published containers of each peer that was heard since this process began. */
     public Map<NodeName, List<PublishedPortService>> containers() {
         Map<NodeName, List<PublishedPortService>> all = new LinkedHashMap<>();
-        members.forEach((node, peer) -> peer.heardView().ifPresent(report -> all.put(node, report.containers())));
+        byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> all.put(node, report.containers())));
         return all;
     }
 
     /** Returns what each peer that answers says about that receiver, by the peer's name. */
     public Map<String, AlertDeliveryReport> reportsOn(String receiver) {
         Map<String, AlertDeliveryReport> all = new LinkedHashMap<>();
-        members.forEach((node, peer) -> peer.heardView().filter(_ -> peer.up()).stream()
+        byNode.forEach((node, peer) -> peer.heardReport().filter(_ -> peer.up()).stream()
                 .flatMap(report -> report.receivers().stream())
                 .filter(report -> report.receiver().equals(receiver))
                 .forEach(report -> all.merge(node.value(), report, AlertDeliveryReport::and)));

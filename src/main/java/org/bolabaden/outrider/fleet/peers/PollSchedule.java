@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.peers;
 import java.time.Duration;
 
 /**
- * Decides when a peer is asked again. A peer that is asked to wait answers when its report changes, or else after an interval.
- * It is then asked again at once, so that it can deliver the next change. A peer that does not wait, as in earlier
- * releases, is asked once an interval. Pure.
+ * Decides when a peer is asked again. A peer that is asked to wait answers when its report changes, or else after an
+ * interval. It is then asked again at once, so that it can deliver the next change. A peer that does not wait, as in
+ * earlier releases, is asked once an interval. Pure.
  *
  * @param interval the time from one request to the next
  * @param waiting whether peers are asked to wait for a change
@@ -45,7 +45,8 @@ record PollSchedule(Duration interval, boolean waiting) {
         }
         return switch (outcome) {
             case NEWS -> MIN;
-            // A peer may end a long poll for a change that it has just reported. Taking it for a peer that does not wait would
+            // A peer may end a long poll for a change that it has just reported. Taking it for a peer that does not
+            // wait would
             // leave its next change unheard for an interval.
             case SAME -> {
                 if (took.compareTo(interval) >= 0) {

@@ -28,7 +28,7 @@ public final class ProbeRequestCountExchange {
     // Further services are left out while a list is full, as those of a node that is never asked.
     private static final int MAX_SERVICES = 2_000;
 
-    private static final Pattern NOTICE =
+    private static final Pattern ENTRY =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,252})/(ok|5xx)/([0-9]{1,6})/([0-9]{1,12})");
 
     private final Map<NodeName, Map<Checked, RequestCounts>> unsent = new HashMap<>();
@@ -66,13 +66,13 @@ public final class ProbeRequestCountExchange {
             return Optional.empty();
         }
         StringJoiner header = new StringJoiner(",");
-        Iterator<Map.Entry<Checked, RequestCounts>> notices = list.entrySet().iterator();
-        while (notices.hasNext() && header.length() < MAX_HEADER) {
-            Map.Entry<Checked, RequestCounts> next = notices.next();
+        Iterator<Map.Entry<Checked, RequestCounts>> entries = list.entrySet().iterator();
+        while (entries.hasNext() && header.length() < MAX_HEADER) {
+            Map.Entry<Checked, RequestCounts> next = entries.next();
             header.add(next.getKey().service() + (next.getKey().failed() ? "/5xx/" : "/ok/")
                     + next.getValue().requests() + "/"
                     + Math.round(next.getValue().seconds() * 1e6));
-            notices.remove();
+            entries.remove();
         }
         if (list.isEmpty()) {
             unsent.remove(peer);
@@ -83,15 +83,14 @@ public final class ProbeRequestCountExchange {
     /** Takes a peer's header. What cannot be read is left out. */
     public synchronized void heard(String header) {
         for (String text : header.split(",", -1)) {
-            var notice = NOTICE.matcher(text);
-            if (notice.matches()) {
+            var entry = ENTRY.matcher(text);
+            if (entry.matches()) {
                 add(
                         here,
                         new Checked(
-                                new ServiceName(notice.group(1)),
-                                notice.group(2).equals("5xx")),
-                        Long.parseLong(notice.group(3)),
-                        Long.parseLong(notice.group(4)) / 1e6);
+                                new ServiceName(entry.group(1)), entry.group(2).equals("5xx")),
+                        Long.parseLong(entry.group(3)),
+                        Long.parseLong(entry.group(4)) / 1e6);
             }
         }
     }

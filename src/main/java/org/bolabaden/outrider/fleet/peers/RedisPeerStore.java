@@ -39,7 +39,7 @@ public final class RedisPeerStore extends PeerStoreClient {
     // Only a few reports are fetched at once, because that of a node with thousands of backends takes a megabyte.
     private static final int AT_ONCE = 4;
     private static final int MAX_RESPONSE = 8 * 1024 * 1024;
-    private static final int NODES_PER_LOOK = 100;
+    private static final int NODES_PER_POLL = 100;
 
     private final PeerStateStoreSettings.Redis settings;
     private final NodeName self;
@@ -49,20 +49,20 @@ public final class RedisPeerStore extends PeerStoreClient {
     private final Set<NodeName> named = new LinkedHashSet<>();
     private List<NodeName> peers = List.of();
     private @Nullable String published;
-    private @Nullable Lines lines;
+    private @Nullable Connections connections;
     private int attempts;
 
     /** Selects the next address of a name that has several. */
-    private int failedDials;
+    private int failedConnects;
     // In a Redis Cluster, the node that holds Outrider's keys. It is used until it fails.
-    private Optional<Endpoint> member = Optional.empty();
-    private @Nullable Deadline looked;
+    private Optional<Endpoint> clusterNode = Optional.empty();
+    private @Nullable Deadline lastFullPoll;
 
     /** The connections for commands and for the subscription, and when they were made. */
-    private record Lines(Endpoint to, RedisConnection ask, RedisConnection hear, Deadline opened) {
+    private record Connections(Endpoint to, RedisConnection commands, RedisConnection subscription, Deadline opened) {
         void close() {
-            ask.close();
-            hear.close();
+            commands.close();
+            subscription.close();
         }
     }
 
@@ -97,19 +97,19 @@ public final class RedisPeerStore extends PeerStoreClient {
         post(() -> {
             peers = all;
             known.keySet().retainAll(desired);
-            looked = null;
+            lastFullPoll = null;
         });
     }
 
     @Override
     void hangUp() {
-        if (lines != null) {
-            lines.close();
-            lines = null;
+        if (connections != null) {
+            connections.close();
+            connections = null;
         }
         attempts++;
         published = null;
-        looked = null;
+        lastFullPoll = null;
     }
 
     /** With TLS 1.3, Redis refuses a certificate after the handshake, which can look like silence. */
@@ -122,7 +122,8 @@ public final class RedisPeerStore extends PeerStoreClient {
         if (attempt == attempts) {
             // Reconnect to Redis at once only if the connection lasted an interval. A server that hangs up immediately
             // would otherwise be dialled without a pause.
-            boolean steady = lines != null && lines.opened().plus(interval).hasPassed();
+            boolean steady =
+                    connections != null && connections.opened().plus(interval).hasPassed();
             hangUp();
             if (steady) {
                 now();
@@ -140,28 +141,28 @@ public final class RedisPeerStore extends PeerStoreClient {
         Endpoint first = to.get();
         return round(first)
                 .recover(failure -> {
-                    member = RedisStoreFailures.movedTo(failure, settings.prefix(), member.orElse(first));
-                    return member.isPresent() ? round(first) : Future.failedFuture(failure);
+                    clusterNode = RedisStoreFailures.movedTo(failure, settings.prefix(), clusterNode.orElse(first));
+                    return clusterNode.isPresent() ? round(first) : Future.failedFuture(failure);
                 })
-                .recover(failure ->
-                        Future.failedFuture("Redis at " + first + ": " + RedisStoreFailures.told(failure, settings)));
+                .recover(failure -> Future.failedFuture(
+                        "Redis at " + first + ": " + RedisStoreFailures.withRemedy(failure, settings)));
     }
 
     private Future<Void> round(Endpoint configured) {
-        Endpoint to = member.orElse(configured);
-        if (lines != null && !lines.to().equals(to)) {
+        Endpoint to = clusterNode.orElse(configured);
+        if (connections != null && !connections.to().equals(to)) {
             hangUp();
         }
         // Cluster nodes that are named by address present the certificate for the cluster's name.
-        Future<Lines> open = lines == null
+        Future<Connections> open = connections == null
                 ? connect(to, HostName.isAddress(to.host()) ? configured.host() : to.host())
-                : Future.succeededFuture(lines);
+                : Future.succeededFuture(connections);
         return open.compose(this::publishOwn).compose(this::readPeers);
     }
 
-    private Future<Lines> connect(Endpoint to, String serverName) {
+    private Future<Connections> connect(Endpoint to, String serverName) {
         int attempt = attempts;
-        int address = failedDials;
+        int address = failedConnects;
         ConnectionTarget there = new ConnectionTarget(
                 to,
                 settings.login(),
@@ -172,26 +173,29 @@ public final class RedisPeerStore extends PeerStoreClient {
                         settings.credentials()),
                 LoginUse.ALWAYS);
         return connector
-                .dial(there, address, deadline())
-                .onFailure(failed -> failedDials++)
-                .compose(ask -> connector
-                        .dial(there, address, deadline())
-                        .compose(hear -> subscribe(hear, attempt).onFailure(refused -> hear.close()))
-                        .map(hear -> new Lines(to, ask, hear, Deadline.now()))
-                        .onFailure(failed -> ask.close()))
+                .connect(there, address, deadline())
+                .onFailure(failed -> failedConnects++)
+                .compose(commands -> connector
+                        .connect(there, address, deadline())
+                        .compose(subscription ->
+                                subscribe(subscription, attempt).onFailure(refused -> subscription.close()))
+                        .map(subscription -> new Connections(to, commands, subscription, Deadline.now()))
+                        .onFailure(failed -> commands.close()))
                 .compose(made -> {
                     if (attempt != attempts) {
                         made.close();
                         return Future.failedFuture("too late");
                     }
-                    lines = made;
+                    connections = made;
                     return Future.succeededFuture(made);
                 });
     }
 
-    private Future<RedisConnection> subscribe(RedisConnection hear, int attempt) {
-        hear.listen(this::message, ended -> post(() -> hungUp(attempt)));
-        return hear.ask(deadline(), "SUBSCRIBE", settings.prefix() + "changed").map(hear);
+    private Future<RedisConnection> subscribe(RedisConnection subscription, int attempt) {
+        subscription.listen(this::message, ended -> post(() -> hungUp(attempt)));
+        return subscription
+                .ask(deadline(), "SUBSCRIBE", settings.prefix() + "changed")
+                .map(subscription);
     }
 
     private void message(List<String> words) {
@@ -207,28 +211,29 @@ public final class RedisPeerStore extends PeerStoreClient {
     }
 
     /** Renews this node's keys in Redis, and stores its report if that has changed. */
-    private Future<Lines> publishOwn(Lines to) {
-        StoredNodeReport report = word();
+    private Future<Connections> publishOwn(Connections to) {
+        StoredNodeReport report = ownReport();
         if (report == null) {
             return Future.succeededFuture(to);
         }
         String life = Long.toString(interval.multipliedBy(LIVES).toMillis());
         String longer = Long.toString(interval.multipliedBy(REPORT_LIVES).toMillis());
-        String view = settings.prefix() + "view:" + self;
-        boolean news = !report.tag().equals(published);
-        Future<Reply> stored = news
-                ? to.ask().ask("SET", view, report.text(), "PX", longer)
-                : to.ask().ask("PEXPIRE", view, longer).onSuccess(kept -> {
+        String reportKey = settings.prefix() + "view:" + self;
+        boolean changed = !report.tag().equals(published);
+        Future<Reply> stored = changed
+                ? to.commands().ask("SET", reportKey, report.text(), "PX", longer)
+                : to.commands().ask("PEXPIRE", reportKey, longer).onSuccess(kept -> {
                     if (kept.text().equals("0")) {
                         published = null;
                     }
                 });
-        return stored.compose(done -> to.ask().ask("SET", settings.prefix() + "node:" + self, report.tag(), "PX", life))
-                .compose(done -> news
-                        ? to.ask().ask("PUBLISH", settings.prefix() + "changed", self.value())
+        return stored.compose(
+                        done -> to.commands().ask("SET", settings.prefix() + "node:" + self, report.tag(), "PX", life))
+                .compose(done -> changed
+                        ? to.commands().ask("PUBLISH", settings.prefix() + "changed", self.value())
                         : Future.succeededFuture(done))
                 .map(done -> {
-                    published = news ? report.tag() : published;
+                    published = changed ? report.tag() : published;
                     return to;
                 });
     }
@@ -237,64 +242,64 @@ public final class RedisPeerStore extends PeerStoreClient {
      * Reads the hashes of the peers' reports from Redis, and fetches the reports that changed. It covers the peers that
      * announced a change, and periodically all peers.
      */
-    private Future<Void> readPeers(Lines at) {
+    private Future<Void> readPeers(Connections at) {
         // Reading the hashes of all peers' reports costs more in a larger fleet, so it is done less often there.
         Duration pause =
-                interval.multipliedBy(1L + peers.size() / NODES_PER_LOOK).minus(interval.dividedBy(2));
-        boolean due = looked == null || looked.plus(pause).hasPassed();
-        looked = due ? Deadline.now() : looked;
+                interval.multipliedBy(1L + peers.size() / NODES_PER_POLL).minus(interval.dividedBy(2));
+        boolean due = lastFullPoll == null || lastFullPoll.plus(pause).hasPassed();
+        lastFullPoll = due ? Deadline.now() : lastFullPoll;
         List<NodeName> asked = due ? peers : List.copyOf(named);
         named.clear();
         if (asked.isEmpty()) {
             return Future.succeededFuture();
         }
         return values(at, "node:", asked).compose(tags -> {
-            Map<NodeName, StoredPeerState> words = new HashMap<>();
-            Map<NodeName, String> news = new HashMap<>();
+            Map<NodeName, StoredPeerState> states = new HashMap<>();
+            Map<NodeName, String> changed = new HashMap<>();
             for (int i = 0; i < asked.size(); i++) {
                 String tag = tags.get(i);
                 NodeName peer = asked.get(i);
                 if (tag.isEmpty()) {
                     known.remove(peer);
-                    words.put(peer, new StoredPeerState.Absent());
+                    states.put(peer, new StoredPeerState.Absent());
                 } else if (tag.equals(known.get(peer))) {
-                    words.put(peer, new StoredPeerState.Same());
+                    states.put(peer, new StoredPeerState.Same());
                 } else {
-                    news.put(peer, tag);
+                    changed.put(peer, tag);
                 }
             }
-            tell(words);
-            return fetch(at, new ArrayList<>(news.keySet()));
+            notifyListener(states);
+            return fetch(at, new ArrayList<>(changed.keySet()));
         });
     }
 
-    private Future<Void> fetch(Lines at, List<NodeName> news) {
-        if (news.isEmpty()) {
+    private Future<Void> fetch(Connections at, List<NodeName> changed) {
+        if (changed.isEmpty()) {
             return Future.succeededFuture();
         }
-        List<NodeName> now = news.subList(0, Math.min(AT_ONCE, news.size()));
+        List<NodeName> now = changed.subList(0, Math.min(AT_ONCE, changed.size()));
         return values(at, "view:", now).compose(texts -> {
-            Map<NodeName, StoredPeerState> words = new HashMap<>();
+            Map<NodeName, StoredPeerState> states = new HashMap<>();
             for (int i = 0; i < now.size(); i++) {
                 if (!texts.get(i).isEmpty()) {
                     NodeName peer = now.get(i);
                     StoredNodeReport report = StoredNodeReport.of(texts.get(i));
-                    understood(peer, report.text()).ifPresent(view -> {
+                    understood(peer, report.text()).ifPresent(parsed -> {
                         known.put(peer, report.tag());
-                        words.put(peer, new StoredPeerState.News(view));
+                        states.put(peer, new StoredPeerState.Changed(parsed));
                     });
                 }
             }
-            tell(words);
-            return fetch(at, news.subList(now.size(), news.size()));
+            notifyListener(states);
+            return fetch(at, changed.subList(now.size(), changed.size()));
         });
     }
 
     /** Reads one key for each node. The text is empty where the key is missing. */
-    private Future<List<String>> values(Lines at, String kind, List<NodeName> nodes) {
+    private Future<List<String>> values(Connections at, String kind, List<NodeName> nodes) {
         List<String> words = new ArrayList<>(List.of("MGET"));
         nodes.forEach(node -> words.add(settings.prefix() + kind + node));
-        return at.ask()
+        return at.commands()
                 .ask(words.toArray(String[]::new))
                 .compose(response -> response.words().size() == nodes.size()
                         ? Future.succeededFuture(response.words())

@@ -31,7 +31,7 @@ final class RedisStoreFailures {
     }
 
     /** Returns the failure's message with a remedy. */
-    static String told(Throwable failure, PeerStateStoreSettings.Redis settings) {
+    static String withRemedy(Throwable failure, PeerStateStoreSettings.Redis settings) {
         String remedy =
                 switch (failure instanceof RedisErrorReplyException refused ? refused.code() : "") {
                     case "MOVED", "CROSSSLOT" ->

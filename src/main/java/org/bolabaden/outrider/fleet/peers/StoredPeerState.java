@@ -6,7 +6,7 @@ public sealed interface StoredPeerState {
     record Same() implements StoredPeerState {}
 
     /** The peer is alive, and has stored this new report. */
-    record News(NodeReport report) implements StoredPeerState {}
+    record Changed(NodeReport report) implements StoredPeerState {}
 
     /** The peer's key is missing from the store or has expired. */
     record Absent() implements StoredPeerState {}

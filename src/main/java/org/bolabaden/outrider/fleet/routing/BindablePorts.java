@@ -40,10 +40,10 @@ final class BindablePorts {
      * Returns the desired ports that are free.
      *
      * @param bound the ports that HAProxy binds for labels already
-     * @param rendered tells whether HAProxy's files have a port, such as one of services.yaml
+     * @param inOutput tells whether HAProxy's files have a port, such as one of services.yaml
      */
     synchronized Set<Integer> free(
-            Set<Integer> desired, Set<Integer> bound, TcpBindAddresses addresses, IntPredicate rendered) {
+            Set<Integer> desired, Set<Integer> bound, TcpBindAddresses addresses, IntPredicate inOutput) {
         ofPrograms.retainAll(desired);
         ofHaproxy.values().removeIf(Deadline::hasPassed);
         bound.forEach(this::noteHaproxyAt);
@@ -54,7 +54,7 @@ final class BindablePorts {
             }
             if (!hasListener(port, addresses)) {
                 free.add(port);
-            } else if (rendered.test(port)) {
+            } else if (inOutput.test(port)) {
                 noteHaproxyAt(port);
             } else if (!ofHaproxy.containsKey(port)) {
                 ofPrograms.add(port);

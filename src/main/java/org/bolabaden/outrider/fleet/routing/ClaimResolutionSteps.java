@@ -39,112 +39,120 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /** The steps of {@link FleetRoutingCalculator} that let the claims compete, and make services of the winners. Pure. */
 record ClaimResolutionSteps(
-        FleetRoutingInput facts,
+        FleetRoutingInput input,
         PreviousRoutingState previous,
         Configuration configured,
         ConfiguredNodes nodes,
         RoutingStepCache steps) {
 
-    private record Passed(List<PassthroughService> services) {}
+    private record PassthroughServices(List<PassthroughService> services) {}
 
     HostNameOwners owners(
             HopChoices choices, FleetRouteClaims claims, AbsentNodes nodes, GoneNotes notes, HolderOutcome holders) {
-        long forgotten = claims.forgotten(facts.now());
+        long forgotten = claims.forgotten(input.now());
         return steps.of(
                 HostNameOwners.class,
-                List.of(configured, choices.offers(), claims, nodes, forgotten, notes.missing(), holders),
+                List.of(configured, choices.routesByNode(), claims, nodes, forgotten, notes.byNode(), holders),
                 () -> HostNameOwners.of(
-                        configured.registry(), choices.offers(), claims, nodes, notes, holders, facts.now()));
+                        configured.registry(), choices.routesByNode(), claims, nodes, notes, holders, input.now()));
     }
 
     ServicesFromOutriderLabels labelled(
             ReportedRoutes routes, HostNameOwners owners, HolderOutcome holders, GoneNotes notes) {
         SavedContainersFile known = SavedContainersFile.binding(
-                routes.containers(), previous.ports, facts.own().freePorts());
+                routes.containers(), previous.ports, input.own().freePorts());
         return steps.of(
                 ServicesFromOutriderLabels.class,
-                List.of(configured, known, owners, holders, notes.missing()),
+                List.of(configured, known, owners, holders, notes.byNode()),
                 () -> ServicesFromOutriderLabels.of(
                         configured, nodes.self(), known, owners.ownership(), holders, notes.stopping()));
     }
 
-    ConfigWithDiscoveredServices state(
+    ConfigWithDiscoveredServices discovered(
             ServicesFromOutriderLabels labelled,
             NodeMoves moves,
             HopChoices choices,
             HostNameOwners owners,
             LocalRoutes own,
-            TurnApplier turns) {
-        DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
-                moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
+            TurnApplier turnApplier) {
+        DiscoveredServicesMergeResult.Input mergeInput = new DiscoveredServicesMergeResult.Input(
+                moves.routesByNode(),
+                own.containers(),
+                choices.probes(),
+                input.own().caCertificates(),
+                turnApplier.nodes());
         Registry registry = labelled.configured().registry();
         RouteServices services = steps.after(
                 RouteServices.class,
-                List.of(labelled.configured(), choices, owners, input),
+                List.of(labelled.configured(), choices, owners, mergeInput),
                 last -> new RouteServices(
                         configured.settings(),
                         registry,
-                        input,
+                        mergeInput,
                         choices,
                         FleetWideRoutes.of(owners.routes(), owners.ownership(), registry),
                         last));
-        return steps.of(ConfigWithDiscoveredServices.class, List.of(services, turns), () -> {
-            DiscoveredServicesMergeResult shared = turns.addTo(
-                    DiscoveredServicesMergeResult.of(configured.settings(), registry, input, choices, services),
+        return steps.of(ConfigWithDiscoveredServices.class, List.of(services, turnApplier), () -> {
+            DiscoveredServicesMergeResult shared = turnApplier.addTo(
+                    DiscoveredServicesMergeResult.of(configured.settings(), registry, mergeInput, choices, services),
                     labelled.names());
             return ConfigWithDiscoveredServices.of(
-                    labelled.configured(), input, choices, shared, previous.state, facts.now());
+                    labelled.configured(), mergeInput, choices, shared, previous.state, input.now());
         });
     }
 
     PassthroughRouting passthrough(
-            Optional<PassthroughRouteClassifier> ownNames,
+            Optional<PassthroughRouteClassifier> classifier,
             ReportedRoutes routes,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
             HopChoices choices,
             HolderOutcome holders) {
         Set<DrainTarget> drained =
-                facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
+                input.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
         UnavailablePassthroughCopies outages = new UnavailablePassthroughCopies(
                 drained,
-                facts.links().dead().keySet(),
-                facts.passing().portTests().silent(),
+                input.connectivity().dead().keySet(),
+                input.passthrough().portTests().silent(),
                 owners.waiting(),
                 holders);
         Optional<PassthroughReport> dated =
-                Optional.ofNullable(routes.routes().get(nodes.self())).map(NodeRoutes::passed);
+                Optional.ofNullable(routes.routes().get(nodes.self())).map(NodeRoutes::passthrough);
         Configuration all = labelled.configured();
-        Set<String> former = facts.peers().formerNodes();
+        Set<String> former = input.peers().formerNodes();
         return steps.of(
                 PassthroughRouting.class,
-                List.of(ownNames, dated, all, choices, facts.passing(), outages, former),
+                List.of(classifier, dated, all, choices, input.passthrough(), outages, former),
                 () -> {
                     PassthroughReport ranked = dated.orElse(PassthroughReport.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
                             .anyMatch(route -> labelled.hasService(route.name().host()));
-                    Optional<PassthroughRouteClassifier> names = taken
-                            ? facts.own()
+                    Optional<PassthroughRouteClassifier> ownClassifier = taken
+                            ? input.own()
                                     .traefik()
-                                    .map(reading -> TlsPassthroughDiscoveryAdapter.own(
-                                            reading, all, facts.links().hops().resolved()))
-                            : ownNames;
+                                    .map(poll -> TlsPassthroughDiscoveryAdapter.classifier(
+                                            poll,
+                                            all,
+                                            input.connectivity().hops().resolved()))
+                            : classifier;
                     return PassthroughRouting.decide(
-                            names,
+                            ownClassifier,
                             ranked,
-                            TlsPassthroughDiscoveryAdapter.fleet(all, choices, outages)
+                            TlsPassthroughDiscoveryAdapter.peers(all, choices, outages)
                                     .closedTo(former),
-                            facts.passing(),
-                            facts.now());
+                            input.passthrough(),
+                            input.now());
                 });
     }
 
-    List<PassthroughService> passedServices(PassthroughRouting passthrough, ConfigWithDiscoveredServices discovered) {
-        Supplier<Passed> named = () -> new Passed(PassthroughService.all(
+    List<PassthroughService> passthroughServices(
+            PassthroughRouting passthrough, ConfigWithDiscoveredServices discovered) {
+        Supplier<PassthroughServices> named = () -> new PassthroughServices(PassthroughService.all(
                 passthrough.copies(), discovered.running().registry(), nodes.self()));
-        return steps.of(Passed.class, List.of(passthrough, discovered), named).services();
+        return steps.of(PassthroughServices.class, List.of(passthrough, discovered), named)
+                .services();
     }
 
     GoneServicesResult gone(
@@ -152,31 +160,31 @@ record ClaimResolutionSteps(
             ConfigWithDiscoveredServices discovered,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
-            List<PassthroughService> passed,
+            List<PassthroughService> passthrough,
             GoneNotes notes,
             HolderOutcome holders) {
-        Set<NodeName> unanswered = facts.peers().unanswered();
+        Set<NodeName> unanswered = input.peers().unanswered();
         GoneServices before = previous.gone.names().orElse(GoneServices.NONE);
         List<Object> inputs = List.of(
                 claims,
                 discovered,
                 owners,
                 labelled,
-                passed,
+                passthrough,
                 notes,
                 holders,
-                facts.drains(),
+                input.drains(),
                 unanswered,
                 before,
-                previous.gone.expired(facts.now()));
+                previous.gone.expired(input.now()));
         return steps.of(
                 GoneServicesResult.class,
                 inputs,
                 () -> GoneServicesResult.of(
-                        new RouteClaimOutcomes(discovered, owners, labelled, passed, holders)
-                                .input(claims, configured.registry(), facts.drains(), unanswered),
+                        new RouteClaimOutcomes(discovered, owners, labelled, passthrough, holders)
+                                .input(claims, configured.registry(), input.drains(), unanswered),
                         notes,
                         before,
-                        facts.now()));
+                        input.now()));
     }
 }

@@ -19,13 +19,14 @@ public record ContainerNamesByService(Map<String, List<ContainerSummary>> byServ
 
     /** Finds the containers of this node's claims. A refused container stands behind no copy. */
     static ContainerNamesByService of(List<RouteClaimOutcome> own, LocalPublishedServices docker) {
-        ContainersByLabelLookup asking = new ContainersByLabelLookup(docker);
+        ContainersByLabelLookup lookup = new ContainersByLabelLookup(docker);
         Map<String, List<ContainerSummary>> found = new HashMap<>();
         for (RouteClaimOutcome copy : own) {
             copy.service()
                     .filter(_ -> !copy.refused())
                     .ifPresent(service -> found.computeIfAbsent(service.value(), _ -> new ArrayList<>())
-                            .addAll(asking.of(copy.name().asker(), copy.name().host())));
+                            .addAll(lookup.of(
+                                    copy.name().requester(), copy.name().host())));
         }
         found.values().removeIf(List::isEmpty);
         found.replaceAll((_, all) -> all.stream()

@@ -45,8 +45,8 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. */
-    public Optional<Duration> pace(BackendId backend) {
-        return routing.get().state().flatMap(discovered -> discovered.pace(backend));
+    public Optional<Duration> minInterval(BackendId backend) {
+        return routing.get().state().flatMap(discovered -> discovered.minInterval(backend));
     }
 
     /** Returns for each drained container of this node whether Traefik still sends it clients. */
@@ -56,7 +56,7 @@ public final class CurrentRoutingQueries {
 
     /** Returns this node's routes for its peers, or empty if discovery is off or Traefik was not read yet. */
     public Optional<NodeRoutes> own() {
-        return routing.get().report().offers();
+        return routing.get().report().routes();
     }
 
     /**
@@ -72,12 +72,12 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns the latest routes of every node, this one included. */
-    public Map<NodeName, NodeRoutes> told() {
+    public Map<NodeName, NodeRoutes> reported() {
         return routing.get().discovered().map(now -> now.saved().routes()).orElse(Map.of());
     }
 
     /** Returns the state of each name that any node passes through. */
-    public List<PassthroughStatus> passed() {
+    public List<PassthroughStatus> passthrough() {
         return routing.get().discovered().map(now -> now.passthrough().names()).orElse(List.of());
     }
 
@@ -141,12 +141,12 @@ public final class CurrentRoutingQueries {
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
-    public Optional<RequestDestination> taker(String asked) {
+    public Optional<RequestDestination> destination(String request) {
         RoutingDecision now = routing.get();
         return now.discovered()
-                .map(details -> details.taker(asked))
+                .map(details -> details.destination(request))
                 .orElseGet(() ->
-                        ConfigWithDiscoveredServices.ofFiles(now.running()).taker(List.of(), asked));
+                        ConfigWithDiscoveredServices.ofFiles(now.running()).destination(List.of(), request));
     }
 
     /** Returns what {@code outrider discovered} shows. */
@@ -155,11 +155,11 @@ public final class CurrentRoutingQueries {
     }
 
     private DiscoveryStatus status(DiscoveryRoutingResult now) {
-        List<LocalOnlyRouter> home = now.home();
+        List<LocalOnlyRouter> localOnly = now.localOnly();
         Optional<String> fault = sources.poller.fault();
         List<String> faults = sources.faults();
         return status.of(
-                List.of(now.state(), home, fault, now.remedy(), faults),
-                () -> now.state().status(home, fault, now.remedy(), faults));
+                List.of(now.state(), localOnly, fault, now.remedies(), faults),
+                () -> now.state().status(localOnly, fault, now.remedies(), faults));
     }
 }

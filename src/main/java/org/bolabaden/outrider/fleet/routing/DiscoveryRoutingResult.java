@@ -99,13 +99,13 @@ public final class DiscoveryRoutingResult {
     }
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
-    Stream<Event> events(Optional<DiscoveryRoutingResult> before, PreviousRoutingState remembered) {
+    Stream<Event> events(Optional<DiscoveryRoutingResult> before, PreviousRoutingState earlier) {
         return Stream.concat(
-                routeEvents(before, remembered),
-                previous.holders.findings().flatMap(now -> now.eventsSince(remembered.holders.stored())));
+                routeEvents(before, earlier),
+                previous.holders.reporter().flatMap(now -> now.eventsSince(earlier.holders.stored())));
     }
 
-    private Stream<Event> routeEvents(Optional<DiscoveryRoutingResult> before, PreviousRoutingState remembered) {
+    private Stream<Event> routeEvents(Optional<DiscoveryRoutingResult> before, PreviousRoutingState earlier) {
         HostNameLabelConflicts contested =
                 before.map(last -> last.labelled.contests()).orElse(HostNameLabelConflicts.NONE);
         if (before.filter(last -> last.discovered.equals(discovered)
@@ -116,14 +116,14 @@ public final class DiscoveryRoutingResult {
         }
         return Stream.of(
                         before.stream().flatMap(last -> discovered.eventsSince(last.discovered)),
-                        remembered.pools.events(served),
+                        earlier.pools.events(served),
                         labelled.contests().since(contested))
                 .flatMap(Function.identity());
     }
 
     /** Returns the events for the names that this decision has found lost, back, removed or forgotten. */
     Stream<Event> goneEvents() {
-        return previous.gone.events().news().stream();
+        return previous.gone.events().events().stream();
     }
 
     /** Returns the causes about gone names, owners, pools, taken ports and moved nodes for the overview. */
@@ -134,7 +134,7 @@ public final class DiscoveryRoutingResult {
                         new UnclosedFailoverConnectionWarnings(
                                         discovered.running(), passthrough, previous.holders.holders())
                                 .causes(now),
-                        previous.holders.findings().flatMap(holders -> holders.causes(now)),
+                        previous.holders.reporter().flatMap(holders -> holders.causes(now)),
                         previous.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         previous.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
@@ -151,7 +151,7 @@ public final class DiscoveryRoutingResult {
     /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
     List<NotReached> notReached() {
         return Stream.of(
-                        input.own().docker().stream().flatMap(seen -> seen.home().stream()),
+                        input.own().docker().stream().flatMap(seen -> seen.notReached().stream()),
                         new PeerContainers(input.peers().containers()).refused().stream(),
                         labelled.notReached().stream())
                 .flatMap(Function.identity())
@@ -169,7 +169,7 @@ public final class DiscoveryRoutingResult {
                         input.configured().registry().nodes().get(self))
                 .flatMap(Node::address);
         Stream<SiteRequestPathFault> ofOwnLabels = input.own().docker().stream()
-                .flatMap(seen -> seen.home().stream())
+                .flatMap(seen -> seen.notReached().stream())
                 .map(label -> label.fault(self, address));
         return Stream.concat(previous.faults.at(input.now()).stream(), ofOwnLabels)
                 .toList();
@@ -186,17 +186,20 @@ public final class DiscoveryRoutingResult {
     }
 
     /** Returns the services whose copies have access middlewares of the same kinds, but with other names. */
-    public Set<ServiceName> unlikeGuards() {
+    public Set<ServiceName> accessControlMismatches() {
         return AccessControlMismatch.among(discovered.shared().routes())
-                .map(copies -> copies.route().name())
+                .map(mismatch -> mismatch.route().name())
                 .collect(Collectors.toSet());
     }
 
-    /** Returns how Traefik would reach an auth server on the request path to the host, if its address has a container's name. */
-    public Optional<String> loginRemedy(String host) {
-        Registry files = input.configured().registry();
-        Optional<String> address = Optional.ofNullable(files.nodes()
-                        .get(files.nameOf(input.configured().settings().node())))
+    /**
+     * Returns how Traefik would reach an auth server on the request path to the host, if its address has a container's
+     * name.
+     */
+    public Optional<String> authServerRemedy(String host) {
+        Registry registry = input.configured().registry();
+        Optional<String> address = Optional.ofNullable(registry.nodes()
+                        .get(registry.nameOf(input.configured().settings().node())))
                 .flatMap(Node::address)
                 .filter(HostName::isAddress);
         return input.own()
@@ -205,17 +208,17 @@ public final class DiscoveryRoutingResult {
     }
 
     /** Returns the routers of this node that no other node serves. */
-    List<LocalOnlyRouter> home() {
-        return TlsPassthroughDiscoveryAdapter.home(previous.own.traefik().home(), passthrough);
+    List<LocalOnlyRouter> localOnly() {
+        return TlsPassthroughDiscoveryAdapter.localOnly(previous.own.traefik().localOnly(), passthrough);
     }
 
     /** Returns the remedies for the settings of this node's Traefik; empty if it was never read. */
-    Optional<TraefikHopRemedies> remedy() {
-        return input.own().traefik().map(TraefikPollResult::remedy);
+    Optional<TraefikHopRemedies> remedies() {
+        return input.own().traefik().map(TraefikPollResult::remedies);
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
-    Optional<RequestDestination> taker(String asked) {
-        return discovered.taker(previous.own.traefik().home(), asked);
+    Optional<RequestDestination> destination(String request) {
+        return discovered.destination(previous.own.traefik().localOnly(), request);
     }
 }

@@ -38,20 +38,20 @@ public final class ExpectedServicesCalculator {
             return plan;
         }
         Set<ServiceName> ended = gone.ended().keySet();
-        List<PassthroughService> passed = routing.passed().stream()
+        List<PassthroughService> passthrough = routing.passthrough().stream()
                 .filter(name -> !ended.contains(name.service().name()))
                 .toList();
-        Set<ServiceName> passedNames =
-                passed.stream().map(name -> name.service().name()).collect(Collectors.toSet());
+        Set<ServiceName> passthroughNames =
+                passthrough.stream().map(name -> name.service().name()).collect(Collectors.toSet());
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
         services.keySet().removeAll(ended);
         gone.down().forEach((name, copies) -> {
-            if (!passedNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
+            if (!passthroughNames.contains(name) && !copies.stream().allMatch(GoneService::drained)) {
                 services.putIfAbsent(
                         name, withoutBackends(name, copies.getFirst().name()));
             }
         });
-        return plan.with(services).with(routing.with(passed));
+        return plan.with(services).with(routing.with(passthrough));
     }
 
     private static ServicePlan withoutBackends(ServiceName name, RouteClaimKey gone) {

@@ -73,7 +73,7 @@ public final class FleetRoutingCalculator {
         this.steps = new RoutingStepCache(previous.results);
         this.labels = labels(input, previous.labels);
         HealthCheckLabels checks =
-                input.own().docker().map(docker -> docker.news().checks()).orElse(HealthCheckLabels.NONE);
+                input.own().docker().map(docker -> docker.activity().checks()).orElse(HealthCheckLabels.NONE);
         this.configured = steps.of(
                 Configuration.class,
                 List.of(input.configured(), labels.settings(), checks),
@@ -115,60 +115,60 @@ public final class FleetRoutingCalculator {
     }
 
     private RoutingDecision decide() {
-        ReportedRoutesCollector offering =
+        ReportedRoutesCollector collector =
                 new ReportedRoutesCollector(input, previous, configured, configuredNodes, steps);
-        Optional<PassthroughRouteClassifier> ownNames = offering.ownNames();
-        LocalRouteClaims found = offering.own(ownNames);
-        FleetRouteClaims before = offering.before();
-        GoneNotes notes = offering.notes(found, before);
-        RankedRoutes offers = offering.offers(found, before, notes);
-        LocalRouteClaims own = found.rankedAs(offers.all(), configuredNodes.self());
+        Optional<PassthroughRouteClassifier> classifier = collector.classifier();
+        LocalRouteClaims found = collector.own(classifier);
+        FleetRouteClaims before = collector.before();
+        GoneNotes notes = collector.notes(found, before);
+        RankedRoutes ranked = collector.ranked(found, before, notes);
+        LocalRouteClaims own = found.rankedAs(ranked.all(), configuredNodes.self());
 
-        NodeMoves moves = moves(offers.all());
-        AbsentNodes nodes = moves.states(input.links().dead());
+        NodeMoves moves = moves(ranked.all());
+        AbsentNodes nodes = moves.states(input.connectivity().dead());
         HopChoices choices = choices(moves);
 
-        FleetRouteClaims claims = claims(choices, offers.all());
-        HolderState held = holders(choices, claims, offers.ranks(), nodes, notes);
-        HolderOutcome holderOutcome = held.holders();
-        ClaimResolutionSteps serving = new ClaimResolutionSteps(input, previous, configured, configuredNodes, steps);
-        HostNameOwners owners = serving.owners(choices, claims, nodes, notes, holderOutcome);
-        HolderState holders = held.promoting(owners.inheritedRanks(configuredNodes.self()));
-        ServicesFromOutriderLabels labelled = serving.labelled(offers.all(), owners, holderOutcome, notes);
-        ConfigWithDiscoveredServices discovered =
-                serving.state(labelled, moves, choices, owners, own.traefik(), new TurnApplier(holderOutcome, nodes));
+        FleetRouteClaims claims = claims(choices, ranked.all());
+        HolderState holderState = holders(choices, claims, ranked.ranks(), nodes, notes);
+        HolderOutcome holderOutcome = holderState.holders();
+        ClaimResolutionSteps resolution = new ClaimResolutionSteps(input, previous, configured, configuredNodes, steps);
+        HostNameOwners owners = resolution.owners(choices, claims, nodes, notes, holderOutcome);
+        HolderState holders = holderState.promoting(owners.inheritedRanks(configuredNodes.self()));
+        ServicesFromOutriderLabels labelled = resolution.labelled(ranked.all(), owners, holderOutcome, notes);
+        ConfigWithDiscoveredServices discovered = resolution.discovered(
+                labelled, moves, choices, owners, own.traefik(), new TurnApplier(holderOutcome, nodes));
         PassthroughRouting passthrough =
-                serving.passthrough(ownNames, offers.all(), owners, labelled, choices, holderOutcome);
+                resolution.passthrough(classifier, ranked.all(), owners, labelled, choices, holderOutcome);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
-        List<PassthroughService> passedServices = serving.passedServices(passthrough, discovered);
+        List<PassthroughService> passthroughServices = resolution.passthroughServices(passthrough, discovered);
         GoneServicesResult gone =
-                serving.gone(claims, discovered, owners, labelled, passedServices, notes, holderOutcome);
-        RoutingDecisionAssembler results = new RoutingDecisionAssembler(input, configured, configuredNodes, steps);
-        LocalRoutingReport report = results.report(own, passthrough, gone.notes(), holders.report());
+                resolution.gone(claims, discovered, owners, labelled, passthroughServices, notes, holderOutcome);
+        RoutingDecisionAssembler assembler = new RoutingDecisionAssembler(input, configured, configuredNodes, steps);
+        LocalRoutingReport report = assembler.report(own, passthrough, gone.notes(), holders.report());
         UndeclaredPoolWarnings.Present served = steps.of(
                 UndeclaredPoolWarnings.Present.class,
                 List.of(discovered, labelled, gone.notes()),
                 () -> labelled.beside(discovered, gone.notes()));
         UndeclaredPoolWarnings pools =
                 steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
-        SavedRouting saved = results.saved(holders.stored(), offers.all(), report, labelled, pools, gone.notes());
+        SavedRouting saved = assembler.saved(holders.stored(), ranked.all(), report, labelled, pools, gone.notes());
         PlannedRouting planned = new PlannedRouting(
-                results.names(choices, claims, owners, labelled, passthrough, gone.names()),
-                passedServices,
+                assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
+                passthroughServices,
                 passthrough.relays(),
-                results.ownFiles(choices, moves, challenges, passthrough),
-                results.awaitsNodes(moves),
+                assembler.ownFiles(choices, moves, challenges, passthrough),
+                assembler.awaitsNodes(moves),
                 input.recovering(),
-                gone.names());
+                gone.goneServices());
         PreviousRoutingState next = new PreviousRoutingState(
                 labels,
                 own,
-                offers.all(),
+                ranked.all(),
                 moves,
                 labelled.known().ports(),
                 pools,
-                previous.faults.after(results.labelFaults(choices), now),
+                previous.faults.after(assembler.labelFaults(choices), now),
                 Optional.of(discovered),
                 steps.kept(),
                 previous.gone.after(gone, configuredNodes, now),
@@ -179,7 +179,7 @@ public final class FleetRoutingCalculator {
     }
 
     private NodeMoves moves(ReportedRoutes routes) {
-        HopProbeSnapshot hops = input.links().hops();
+        HopProbeSnapshot hops = input.connectivity().hops();
         Instant time = previous.moves.isAtRest() ? Instant.EPOCH : now;
         return steps.of(
                 NodeMoves.class,
@@ -188,26 +188,27 @@ public final class FleetRoutingCalculator {
     }
 
     /**
-     * HAProxy refuses a file that names a missing copy of the CA certificates, so there is no PROXY hop without that copy.
+     * HAProxy refuses a file that names a missing copy of the CA certificates, so there is no PROXY hop without that
+     * copy.
      */
     private HopChoices choices(NodeMoves moves) {
-        boolean lacksCopy = NodeCaCertificates.isWanted(configured.settings(), moves.hops())
-                && (input.own().authorities().isEmpty() || !input.own().authoritiesCopied());
+        boolean lacksCopy = NodeCaCertificates.isNeeded(configured.settings(), moves.hops())
+                && (input.own().caCertificates().isEmpty() || !input.own().caCertificatesCopied());
         return steps.of(
                 HopChoices.class,
-                List.of(configured, moves.offers(), moves.hops(), lacksCopy),
+                List.of(configured, moves.routesByNode(), moves.hops(), lacksCopy),
                 () -> HopChoices.of(
                         configured.settings(),
                         configured.registry(),
-                        moves.offers(),
+                        moves.routesByNode(),
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
     private FleetRouteClaims claims(HopChoices choices, ReportedRoutes routes) {
         return steps.of(
                 FleetRouteClaims.class,
-                List.of(choices.offers(), routes.containers()),
-                () -> FleetRouteClaims.of(choices.offers(), routes.containers()));
+                List.of(choices.routesByNode(), routes.containers()),
+                () -> FleetRouteClaims.of(choices.routesByNode(), routes.containers()));
     }
 
     private HolderState holders(
@@ -216,7 +217,7 @@ public final class FleetRoutingCalculator {
                 configuredNodes.self(),
                 configured.registry(),
                 claims,
-                choices.offers().keySet(),
+                choices.routesByNode().keySet(),
                 nodes,
                 notes,
                 input.own().docker().flatMap(LocalPublishedServices::states));
@@ -231,7 +232,7 @@ public final class FleetRoutingCalculator {
     }
 
     private AcmeChallengeRelayStatus challenges(HopChoices choices) {
-        Optional<TraefikHopRemedies> traefik = input.own().traefik().map(TraefikPollResult::remedy);
+        Optional<TraefikHopRemedies> traefik = input.own().traefik().map(TraefikPollResult::remedies);
         return steps.of(
                 AcmeChallengeRelayStatus.class,
                 List.of(configured, traefik, choices),

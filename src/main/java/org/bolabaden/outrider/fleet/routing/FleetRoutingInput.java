@@ -28,8 +28,8 @@ public record FleetRoutingInput(
         Configuration configured,
         OwnNode own,
         LatestPeerReports peers,
-        LinkFacts links,
-        PassthroughObservedState passing,
+        Connectivity connectivity,
+        PassthroughObservedState passthrough,
         Drains drains,
         Instant now,
         boolean recovering,
@@ -40,11 +40,11 @@ public record FleetRoutingInput(
             Configuration configured,
             OwnNode own,
             LatestPeerReports peers,
-            LinkFacts links,
-            PassthroughObservedState passing,
+            Connectivity connectivity,
+            PassthroughObservedState passthrough,
             Drains drains,
             Instant now) {
-        this(configured, own, peers, links, passing, drains, now, false, Map.of());
+        this(configured, own, peers, connectivity, passthrough, drains, now, false, Map.of());
     }
 
     /**
@@ -53,21 +53,21 @@ public record FleetRoutingInput(
      * @param traefik the last reading of its Traefik; empty if this process has none
      * @param docker its containers with Outrider's own labels; empty if Docker has not answered this process
      * @param freePorts the ports that such labels ask for, and at which no program listens where HAProxy would
-     * @param authorities the certificates of {@code discovery.ca_file} as PEM text
-     * @param authoritiesCopied false while HAProxy's copy of these certificates cannot be written
+     * @param caCertificates the certificates of {@code discovery.ca_file} as PEM text
+     * @param caCertificatesCopied false while HAProxy's copy of these certificates cannot be written
      * @param relayPort the port at which this node answers the other nodes' HTTP-01 challenges; empty if it does not
      */
     public record OwnNode(
             Optional<TraefikPollResult> traefik,
             Optional<LocalPublishedServices> docker,
             Set<Integer> freePorts,
-            String authorities,
-            boolean authoritiesCopied,
+            String caCertificates,
+            boolean caCertificatesCopied,
             OptionalInt relayPort) {
 
         /** Returns the input of a node on which nothing was read yet. */
-        public static OwnNode unread(String authorities) {
-            return new OwnNode(Optional.empty(), Optional.empty(), Set.of(), authorities, true, OptionalInt.empty());
+        public static OwnNode unread(String caCertificates) {
+            return new OwnNode(Optional.empty(), Optional.empty(), Set.of(), caCertificates, true, OptionalInt.empty());
         }
     }
 
@@ -78,5 +78,5 @@ public record FleetRoutingInput(
      * @param links the nodes that are not reached directly
      * @param dead the dead nodes, each with the time at which it was last known to be alive
      */
-    public record LinkFacts(HopProbeSnapshot hops, NodeLinkReport links, Map<NodeName, Instant> dead) {}
+    public record Connectivity(HopProbeSnapshot hops, NodeLinkReport links, Map<NodeName, Instant> dead) {}
 }

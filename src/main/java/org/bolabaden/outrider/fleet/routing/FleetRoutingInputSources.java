@@ -44,17 +44,17 @@ final class FleetRoutingInputSources implements AutoCloseable {
 
     private final RoutingDecisionLoop.Inputs inputs;
     private final InstantSource clock;
-    private final NodeCaCertificates authorities = new NodeCaCertificates();
+    private final NodeCaCertificates caCertificates = new NodeCaCertificates();
     private final AcmeChallengeRelay relay;
 
-    final SettingsFromHaproxyConfig rendered;
+    final SettingsFromHaproxyConfig fromOutput;
     final BindablePorts ports;
     private final StateDirectoryLossRecovery recovery;
     private final Deadline waitForRecords = Deadline.after(StoredHolders.MAX_WAIT);
     final TraefikPoller poller;
     final DockerContainerWatcher docker;
     final PeerConnectivityMonitor links;
-    final PassthroughStateCollector passing;
+    final PassthroughStateCollector passthrough;
     final ContainerDrainVerifier drained;
 
     private volatile Optional<TraefikPollResult> traefik = Optional.empty();
@@ -81,31 +81,35 @@ final class FleetRoutingInputSources implements AutoCloseable {
         this.inputs = inputs;
         this.clock = clock;
         this.relay = new AcmeChallengeRelay(inputs.clients());
-        NodeSettings settings = inputs.files().get().settings();
-        this.rendered = settings.discovery().isPresent()
+        NodeSettings settings = inputs.configured().get().settings();
+        this.fromOutput = settings.discovery().isPresent()
                 ? SettingsFromHaproxyConfig.read(settings)
                 : SettingsFromHaproxyConfig.NONE;
         this.ports = new BindablePorts(saved.containers());
         this.recovery = new StateDirectoryLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
-                inputs.files(),
+                inputs.configured(),
                 () -> routing.get().previous().routes.routes(),
                 stateDirectory,
                 new PeerConnectivityMonitor.Restored(
-                        saved.links(inputs.files().get()), saved.owners().dead(), rendered.hopKey()),
+                        saved.links(inputs.configured().get()), saved.owners().dead(), fromOutput.hopKey()),
                 new TraefikReachabilityMonitor(inputs.engine()),
                 changed,
                 events,
                 clock);
-        this.passing = new PassthroughStateCollector(
-                stateDirectory, inputs.files().get().settings().templates(), links.edges(), changed, events);
+        this.passthrough = new PassthroughStateCollector(
+                stateDirectory,
+                inputs.configured().get().settings().templates(),
+                links.reachability(),
+                changed,
+                events);
         this.drained = new ContainerDrainVerifier(() -> routing.get().running().registry(), inputs.drains());
         this.poller = new TraefikPoller(
-                inputs.files(),
+                inputs.configured(),
                 inputs.routers(),
                 inputs.snapshots(),
                 new Readings(changed),
-                links.edges().budgets().own(),
+                links.reachability().rateLimiters().own(),
                 events);
         this.docker = new DockerContainerWatcher(
                 () -> {
@@ -118,11 +122,11 @@ final class FleetRoutingInputSources implements AutoCloseable {
     }
 
     private Set<String> updates() {
-        return docker.seen().map(seen -> seen.news().updates()).orElse(Set.of());
+        return docker.seen().map(seen -> seen.activity().updates()).orElse(Set.of());
     }
 
     /** Takes what the poller reads, on the poller's thread. */
-    private final class Readings implements TraefikPoller.Discovering {
+    private final class Readings implements TraefikPoller.DiscoveryListener {
 
         private final Runnable changed;
 
@@ -140,19 +144,19 @@ final class FleetRoutingInputSources implements AutoCloseable {
             long number = traefik.map(TraefikPollResult::number).orElse(0L) + 1;
             traefik = Optional.of(TraefikPollResult.of(number, config, version, edge, now.settings(), tlsChallenge)
                     .with(poller.userFiles()));
-            passing.read(config);
+            passthrough.read(config);
             changed.run();
         }
 
         @Override
         public boolean hearsDocker() {
-            return docker.isHeard();
+            return docker.isSubscribed();
         }
 
         @Override
-        public void ask(TraefikApi api) {
-            drained.look(api);
-            passing.ask(api);
+        public void onPoll(TraefikApi api) {
+            drained.poll(api);
+            passthrough.poll(api);
         }
     }
 
@@ -160,27 +164,27 @@ final class FleetRoutingInputSources implements AutoCloseable {
     boolean areAtRest() {
         return !recovery.isUnderWay()
                 && relayFault.isEmpty()
-                && links.edges().budgets().slow().isEmpty();
+                && links.reachability().rateLimiters().slow().isEmpty();
     }
 
     /** Collects the present input. It reads a file or two, and waits for no other program. */
     FleetRoutingInput input(PreviousRoutingState previous, Map<TurnEligibility.Of, TurnEligibility> checked) {
-        Configuration configured = inputs.files().get();
+        Configuration configured = inputs.configured().get();
         LatestPeerReports peers = inputs.peers().get();
         Optional<LocalPublishedServices> containers = docker.seen();
         FleetRoutingInput.OwnNode own = new FleetRoutingInput.OwnNode(
                 traefik,
                 containers,
                 freePorts(previous, peers, containers, configured.settings()),
-                authorities.text(configured.settings()),
-                inputs.authoritiesFault().get().isEmpty(),
+                caCertificates.text(configured.settings()),
+                inputs.caCopyFault().get().isEmpty(),
                 relayPort);
         return new FleetRoutingInput(
                 configured,
                 own,
                 peers.with(peers.holders().overdue(waitForRecords.hasPassed())),
-                new FleetRoutingInput.LinkFacts(links.hops(), links.links(), links.dead()),
-                passing.facts(),
+                new FleetRoutingInput.Connectivity(links.hops(), links.links(), links.dead()),
+                passthrough.observed(),
                 inputs.drains().get(),
                 clock.instant(),
                 recovery.isUnderWay(),
@@ -195,7 +199,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         Set<Integer> desired = Stream.of(
                         previous.routes.containers().values(),
                         peers.containers().values(),
-                        own.map(LocalPublishedServices::offers).stream().toList())
+                        own.map(LocalPublishedServices::published).stream().toList())
                 .flatMap(Collection::stream)
                 .flatMap(List::stream)
                 .map(PublishedPortService::port)
@@ -207,7 +211,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 settings.haproxy().tcpBind(),
                 port -> SettingsFromHaproxyConfig.read(settings).binds(port));
         return desired.stream()
-                .filter(port -> free.contains(port) || (recovery.isUnderWay() && rendered.binds(port)))
+                .filter(port -> free.contains(port) || (recovery.isUnderWay() && fromOutput.binds(port)))
                 .collect(Collectors.toSet());
     }
 
@@ -215,23 +219,23 @@ final class FleetRoutingInputSources implements AutoCloseable {
      * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for
      * challenges. Returns true if that has changed the input.
      */
-    boolean prepare(DiscoveryRoutingResult decided) {
+    boolean prepare(DiscoveryRoutingResult result) {
         OptionalInt before = relayPort;
-        keepRelay(decided.challenges());
-        boolean saved = passing.follow(decided.passthrough());
+        keepRelay(result.challenges());
+        boolean saved = passthrough.follow(result.passthrough());
         boolean recovered =
-                recovery.endsWith(decided, () -> inputs.contact().get().silent().keySet());
+                recovery.endsWith(result, () -> inputs.contact().get().silent().keySet());
         if (recovered) {
-            passing.recall(decided.passthrough(), clock.instant());
+            passthrough.recall(result.passthrough(), clock.instant());
         }
         return saved || recovered || !relayPort.equals(before);
     }
 
-    private void keepRelay(AcmeChallengeRelayStatus desired) {
+    private void keepRelay(AcmeChallengeRelayStatus status) {
         try {
-            if (desired instanceof AcmeChallengeRelayStatus.Relayed relayed) {
+            if (status instanceof AcmeChallengeRelayStatus.Relayed relayed) {
                 relayPort = OptionalInt.of(relay.open(relayed.api(), relayed.edges()));
-            } else if (desired instanceof AcmeChallengeRelayStatus.None) {
+            } else if (status instanceof AcmeChallengeRelayStatus.None) {
                 relay.close();
                 relayPort = OptionalInt.empty();
             }
@@ -247,11 +251,11 @@ final class FleetRoutingInputSources implements AutoCloseable {
 
     /** Returns why the relay for challenges, or HAProxy's copy of the nodes' CA certificates, is missing. */
     List<String> faults() {
-        NodeSettings settings = inputs.files().get().settings();
-        Optional<String> copy = NodeCaCertificates.isWanted(settings, links.hops())
-                        && authorities.text(settings).isEmpty()
+        NodeSettings settings = inputs.configured().get().settings();
+        Optional<String> copy = NodeCaCertificates.isNeeded(settings, links.hops())
+                        && caCertificates.text(settings).isEmpty()
                 ? Optional.of("discovery.ca_file cannot be read, or has no certificate")
-                : inputs.authoritiesFault().get();
+                : inputs.caCopyFault().get();
         return Stream.concat(
                         relayFault.stream(),
                         copy.stream()
@@ -265,7 +269,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     public void close() {
         docker.close();
         links.close();
-        passing.close();
+        passthrough.close();
         relay.close();
     }
 }

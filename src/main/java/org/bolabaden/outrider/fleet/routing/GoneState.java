@@ -37,12 +37,12 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
         return new GoneState(saved, Optional.empty(), GoneEvents.NONE);
     }
 
-    GoneState after(GoneServicesResult decision, ConfiguredNodes nodes, Instant now) {
+    GoneState after(GoneServicesResult result, ConfiguredNodes nodes, Instant now) {
         Predicate<NodeName> inFleet =
                 node -> node.equals(nodes.self()) || nodes.peers().contains(node);
         // What had ended before this process began causes no event.
-        GoneEvents last = names.isPresent() ? events : GoneEvents.knowing(decision.names());
-        return new GoneState(decision.notes(), Optional.of(decision.names()), last.after(decision, inFleet, now));
+        GoneEvents last = names.isPresent() ? events : GoneEvents.knowing(result.goneServices());
+        return new GoneState(result.notes(), Optional.of(result.goneServices()), last.after(result, inFleet, now));
     }
 
     GoneState forgetting(List<GoneService> gone, Instant now) {
@@ -72,11 +72,11 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
         Set<String> known = notes.of(self).stream().map(one -> one.key().id()).collect(Collectors.toSet());
         for (RouteClaim claim : own.all()) {
             Optional<NodeRoute> route = own.route(claim);
-            Optional<Instant> since = claim.gone().or(() -> route.flatMap(routes.missed()::lackingSince));
+            Optional<Instant> since = claim.gone().or(() -> route.flatMap(routes.grace()::lackingSince));
             // A route that was gone stays so until a reading of Traefik has it.
             boolean unseen = route.isPresent()
                     && known.contains(claim.id())
-                    && (!routes.isRead() || routes.missed().once().contains(claim.id()));
+                    && (!routes.isRead() || routes.grace().once().contains(claim.id()));
             if (since.isEmpty() && !unseen) {
                 present.add(claim.id());
             } else if (claim.isShared()) {
@@ -84,7 +84,7 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
             }
         }
         before.all().stream()
-                .filter(claim -> claim.isPassed() && claim.isShared() && !present.contains(claim.id()))
+                .filter(claim -> claim.isPassthrough() && claim.isShared() && !present.contains(claim.id()))
                 .forEach(claim -> lacking.put(RouteClaimKey.of(claim), now));
         Set<String> awaited = names.map(gone -> gone.faults(self)).orElseGet(() -> notes.waiting(self));
         return new GoneReasonFinder(lacking, present, docker, asksDocker, awaited);
@@ -92,12 +92,12 @@ record GoneState(GoneNotes notes, Optional<GoneServices> names, GoneEvents event
 
     /** Returns a number that changes whenever a name or a note may have ended by time alone. */
     long expired(Instant now) {
-        long missing = names.stream()
+        long over = names.stream()
                 .flatMap(known -> known.all().stream())
                 .filter(gone ->
-                        StoppedContainerClaimRetention.isOver(gone.missing().since(), now))
+                        StoppedContainerClaimRetention.isOver(gone.note().since(), now))
                 .count();
-        return missing
+        return over
                 + (notes.forgotten().isEmpty()
                         ? 0
                         : now.truncatedTo(ChronoUnit.DAYS).getEpochSecond());

@@ -28,15 +28,11 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 /**
  * The result of the step that decides the holders, which the next decision starts from. Immutable and pure.
  *
- * @param decision empty before the first decision of this process
+ * @param step empty before the first decision of this process
  * @param kept the ids of this node's stopped names that stay among its claims
  */
 record HolderState(
-        StoredHolders stored,
-        Optional<HolderStep> decision,
-        HolderOutcome holders,
-        HolderReport report,
-        Set<String> kept) {
+        StoredHolders stored, Optional<HolderStep> step, HolderOutcome holders, HolderReport report, Set<String> kept) {
     static HolderState restored(SavedRouting saved, NodeName self) {
         boolean ofEarlierRelease = saved.holders().equals(StoredHolders.UNSAVED)
                 && !(saved.routes().isEmpty() && saved.containers().services().isEmpty());
@@ -58,7 +54,7 @@ record HolderState(
     HolderState after(
             FleetRoutingInput input,
             ConfiguredNodes nodes,
-            HolderCandidateCollector offers,
+            HolderCandidateCollector collector,
             Optional<Registry> last,
             RoutingStepCache steps) {
         List<Boolean> read = List.of(
@@ -67,28 +63,31 @@ record HolderState(
                 input.recovering());
         return steps.of(
                 HolderState.class,
-                List.of(this, nodes, offers, last, input.peers().holders(), input.checked(), input.drains(), read),
-                () -> decided(input, nodes, offers, last));
+                List.of(this, nodes, collector, last, input.peers().holders(), input.checked(), input.drains(), read),
+                () -> decided(input, nodes, collector, last));
     }
 
     private HolderState decided(
-            FleetRoutingInput input, ConfiguredNodes nodes, HolderCandidateCollector offers, Optional<Registry> last) {
+            FleetRoutingInput input,
+            ConfiguredNodes nodes,
+            HolderCandidateCollector collector,
+            Optional<Registry> last) {
         FleetView fleet = view(input, nodes);
-        HolderCandidates candidates = offers.all(
-                stored.hearing(fleet),
+        HolderCandidates candidates = collector.all(
+                stored.mergedWith(fleet),
                 !StateDirectoryLossRecovery.lacksContainers(input),
                 input.own().traefik().isPresent());
         Map<ClaimedPlace, String> names = new HashMap<>();
         last.stream()
                 .flatMap(registry -> registry.services().values().stream())
                 .filter(service -> service.port().isPresent()
-                        && offers.files().service(service.name()).isEmpty())
+                        && collector.registry().service(service.name()).isEmpty())
                 .forEach(service ->
                         names.put(ClaimedPlace.of(service), service.name().value()));
         HolderStep next = HolderStep.of(
-                new HolderStep.Before(stored, names), fleet, candidates, input.checked(), offers::isRemoved);
+                new HolderStep.Before(stored, names), fleet, candidates, input.checked(), collector::isRemoved);
         return new HolderState(
-                next.stored(), Optional.of(next), next.holderOutcome(), next.report(), offers.kept(next));
+                next.stored(), Optional.of(next), next.holderOutcome(), next.report(), collector.kept(next));
     }
 
     static FleetView view(FleetRoutingInput input, ConfiguredNodes nodes) {
@@ -107,9 +106,7 @@ record HolderState(
     }
 
     HolderState with(List<ClaimRank> ranks) {
-        return ranks.equals(stored.ranks())
-                ? this
-                : new HolderState(stored.with(ranks), decision, holders, report, kept);
+        return ranks.equals(stored.ranks()) ? this : new HolderState(stored.with(ranks), step, holders, report, kept);
     }
 
     /** Moves these claims up. That counts, and is told, from the next decision on. */
@@ -118,14 +115,14 @@ record HolderState(
     }
 
     Set<ClaimedPlace> toForget(String name) {
-        return decision.map(last -> last.toForget(name)).orElse(Set.of());
+        return step.map(last -> last.toForget(name)).orElse(Set.of());
     }
 
     HolderState forgetting(Set<ClaimedPlace> places) {
-        return new HolderState(stored.forgetting(places), decision, holders, report, kept);
+        return new HolderState(stored.forgetting(places), step, holders, report, kept);
     }
 
-    Stream<HolderReporter> findings() {
-        return decision.map(HolderReporter::new).stream();
+    Stream<HolderReporter> reporter() {
+        return step.map(HolderReporter::new).stream();
     }
 }

@@ -22,19 +22,22 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * The one memory of what this node shares by all kinds of label, with what has
  * {@linkplain StoppedContainerClaimRetention stopped}. Immutable and pure.
  *
- * @param passed the names that are passed through, without their leases
+ * @param passthrough the names that are passed through, without their leases
  * @param containers the containers with Outrider's own labels
  * @param begun when the node began without state, for ten minutes. Its containers may be yet to start so long
  */
 record LocalRouteClaims(
-        LocalRoutes traefik, PassthroughReport passed, List<PublishedPortService> containers, Optional<Instant> begun) {
+        LocalRoutes traefik,
+        PassthroughReport passthrough,
+        List<PublishedPortService> containers,
+        Optional<Instant> begun) {
 
-    static LocalRouteClaims restored(ReportedRoutes saved, NodeName self, HopSecret mark, Instant now) {
+    static LocalRouteClaims restored(ReportedRoutes saved, NodeName self, HopSecret secret, Instant now) {
         Optional<NodeRoutes> own = Optional.ofNullable(saved.routes().get(self));
-        PassthroughReport passed = own.map(NodeRoutes::passed).orElse(PassthroughReport.NONE);
+        PassthroughReport passthrough = own.map(NodeRoutes::passthrough).orElse(PassthroughReport.NONE);
         return new LocalRouteClaims(
-                LocalRoutes.restored(own, mark),
-                PassthroughReport.NONE.with(passed.claims(), passed.stopped()),
+                LocalRoutes.restored(own, secret),
+                PassthroughReport.NONE.with(passthrough.claims(), passthrough.stopped()),
                 saved.containersOf(self),
                 saved.routes().isEmpty() && saved.containers().isEmpty() ? Optional.of(now) : Optional.empty());
     }
@@ -44,25 +47,25 @@ record LocalRouteClaims(
      */
     LocalRouteClaims after(
             LocalRoutes routes,
-            Optional<PassthroughRouteClassifier> names,
+            Optional<PassthroughRouteClassifier> classifier,
             Optional<List<PublishedPortService>> running,
-            StoppedContainerClaimRetention stopped) {
+            StoppedContainerClaimRetention retention) {
         return new LocalRouteClaims(
                 routes,
-                names.map(found -> passed.after(found, stopped)).orElse(passed),
-                running.map(found -> containersAfter(containers, found, stopped))
+                classifier.map(found -> passthrough.after(found, retention)).orElse(passthrough),
+                running.map(found -> containersAfter(containers, found, retention))
                         .orElse(containers),
-                begun.filter(time -> !StoppedContainerClaimRetention.isOver(time, stopped.now())));
+                begun.filter(time -> !StoppedContainerClaimRetention.isOver(time, retention.now())));
     }
 
     /** Returns the running containers, each with the time at which it was first seen, and then the stopped ones. */
     static List<PublishedPortService> containersAfter(
             List<PublishedPortService> last,
             List<PublishedPortService> running,
-            StoppedContainerClaimRetention stopped) {
+            StoppedContainerClaimRetention retention) {
         Function<PublishedPortService, Stream<PublishedPortService>> earlier = sameAmong(last);
         Function<PublishedPortService, Stream<PublishedPortService>> present = sameAmong(running);
-        Instant now = stopped.now();
+        Instant now = retention.now();
         return Stream.concat(
                         running.stream()
                                 .map(one -> one.since(earlier.apply(one)
@@ -74,7 +77,7 @@ record LocalRouteClaims(
                                 .filter(old -> present.apply(old).findAny().isPresent()
                                         ? !StoppedContainerClaimRetention.isOver(
                                                 old.gone().orElse(now), now)
-                                        : stopped.keeps(old.key(), old.gone().orElse(now)))
+                                        : retention.keeps(old.key(), old.gone().orElse(now)))
                                 .map(old -> old.gone(now)))
                 .toList();
     }
@@ -91,17 +94,17 @@ record LocalRouteClaims(
         Optional<NodeRoutes> own = Optional.ofNullable(all.routes().get(self));
         return new LocalRouteClaims(
                 own.map(NodeRoutes::routes).map(traefik::ranked).orElse(traefik),
-                own.map(NodeRoutes::passed).orElse(passed),
+                own.map(NodeRoutes::passthrough).orElse(passthrough),
                 all.containersOf(self),
                 begun);
     }
 
     FleetRouteClaims claims(NodeName self) {
-        return FleetRouteClaims.of(self, offers(), containers);
+        return FleetRouteClaims.of(self, nodeRoutes(), containers);
     }
 
     /** Returns the routes and passthrough names; empty if no process has read Traefik. */
-    Optional<NodeRoutes> offers() {
-        return traefik.offers().map(routes -> routes.with(passed));
+    Optional<NodeRoutes> nodeRoutes() {
+        return traefik.nodeRoutes().map(routes -> routes.with(passthrough));
     }
 }

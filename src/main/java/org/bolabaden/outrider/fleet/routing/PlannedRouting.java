@@ -22,7 +22,7 @@ import org.bolabaden.outrider.plan.Plan;
  * The part of a routing decision that travels in the plan, beside the services.
  *
  * @param names every name and port that anything asks for
- * @param passed the passthrough names that this node is to serve
+ * @param passthrough the passthrough names that this node is to serve
  * @param relays the paths of passthrough names through HAProxy
  * @param files the small files that are to lie beside the outputs
  * @param awaitsNodes true if neither this process nor an earlier one has heard a peer, or if a peer's name is not
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.plan.Plan;
  */
 public record PlannedRouting(
         RequestedNames names,
-        List<PassthroughService> passed,
+        List<PassthroughService> passthrough,
         List<OneAtATimeRelay> relays,
         PlannedProxyFiles files,
         boolean awaitsNodes,
@@ -68,7 +68,7 @@ public record PlannedRouting(
     @Override
     public Map<ServiceName, Long> healthyCopies() {
         Map<ServiceName, Long> healthy = new LinkedHashMap<>();
-        passed.forEach(name -> healthy.put(
+        passthrough.forEach(name -> healthy.put(
                 name.service().name(),
                 name.copies().all().stream()
                         .filter(copy -> copy.status() == BackendVerdict.Status.UP || copy.drained())
@@ -83,23 +83,23 @@ public record PlannedRouting(
 
     /** Returns a copy with these small files. */
     public PlannedRouting with(PlannedProxyFiles others) {
-        return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
+        return new PlannedRouting(names, passthrough, relays, others, awaitsNodes, recovering, gone);
     }
 
     /** Returns the registry with the passthrough names added, among which a drain finds its targets. */
-    public Registry addPassedTo(Registry running) {
-        if (passed.isEmpty()) {
+    public Registry addPassthroughTo(Registry running) {
+        if (passthrough.isEmpty()) {
             return running;
         }
         Map<ServiceName, Service> all = new LinkedHashMap<>(running.services());
-        passed.forEach(one -> all.putIfAbsent(one.service().name(), one.service()));
+        passthrough.forEach(one -> all.putIfAbsent(one.service().name(), one.service()));
         return running.with(all, "passed");
     }
 
     /** Returns the copies of all passthrough names, by their names as backends. */
-    public Map<BackendId, PassthroughCopies.Copy> passedCopies() {
+    public Map<BackendId, PassthroughCopies.Copy> passthroughCopies() {
         Map<BackendId, PassthroughCopies.Copy> all = new HashMap<>();
-        passed.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));
+        passthrough.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));
         return all;
     }
 }

@@ -60,15 +60,15 @@ public final class PreviousRoutingState {
     /**
      * Returns the memory with which a process begins.
      *
-     * @param mark becomes the hop secret of this node's requests, unless one was saved
+     * @param secret becomes the hop secret of this node's requests, unless one was saved
      */
-    public static PreviousRoutingState of(SavedRouting saved, Configuration configured, HopSecret mark, Instant now) {
+    public static PreviousRoutingState of(SavedRouting saved, Configuration configured, HopSecret secret, Instant now) {
         ConfiguredNodes nodes = ConfiguredNodes.of(configured);
         ReportedRoutes routes = new ReportedRoutes(
                 saved.routesFor(nodes.self()), saved.containers().services(), nodes.nodes(), Map.of(), Set.of());
         return new PreviousRoutingState(
                 RouterLabelSettings.restored(saved.labels()),
-                LocalRouteClaims.restored(routes, nodes.self(), mark, now),
+                LocalRouteClaims.restored(routes, nodes.self(), secret, now),
                 routes,
                 NodeMoves.NONE,
                 saved.containers().ports(),

@@ -29,10 +29,10 @@ final class ProxyFilePlanner {
 
     /** Returns the files of a node on which discovery is off: those that it has written before are removed. */
     static PlannedProxyFiles none(NodeSettings settings) {
-        ProxyFilePlanner files = new ProxyFilePlanner(settings);
+        ProxyFilePlanner planner = new ProxyFilePlanner(settings);
         Stream.of(OutriderOwnedRouterFile.CHALLENGES, OutriderOwnedRouterFile.HOP, OutriderOwnedRouterFile.PASSED)
-                .forEach(file -> files.routers.put(file, Optional.empty()));
-        return files.with(Optional.empty());
+                .forEach(file -> planner.routers.put(file, Optional.empty()));
+        return planner.with(Optional.empty());
     }
 
     /**
@@ -66,15 +66,15 @@ final class ProxyFilePlanner {
     }
 
     /** Adds the routers that pass connections through. They stay as they are until Traefik was read. */
-    ProxyFilePlanner passed(PassthroughRouting passthrough) {
+    ProxyFilePlanner passthrough(PassthroughRouting passthrough) {
         if (passthrough.isDecided()) {
             routers.put(OutriderOwnedRouterFile.PASSED, passthrough.routers().map(OutriderOwnedRouters.class::cast));
         }
         return this;
     }
 
-    PlannedProxyFiles with(Optional<PlannedProxyFiles.Authorities> authorities) {
-        return new PlannedProxyFiles(OutriderOwnedRouterFile.rendered(settings.templates()), routers, authorities);
+    PlannedProxyFiles with(Optional<PlannedProxyFiles.CaCopy> caCopy) {
+        return new PlannedProxyFiles(OutriderOwnedRouterFile.outputs(settings.templates()), routers, caCopy);
     }
 
     private void keep(OutriderOwnedRouters desired) {

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.fleet.holders.ClaimRank;
  */
 record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
 
-    static RankedRoutes of(ReportedRoutes told, List<ClaimRank> ranks) {
-        Map<NodeName, NodeRoutes> routes = new TreeMap<>(told.routes());
-        Map<NodeName, List<PublishedPortService>> containers = new TreeMap<>(told.containers());
+    static RankedRoutes of(ReportedRoutes reported, List<ClaimRank> ranks) {
+        Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
+        Map<NodeName, List<PublishedPortService>> containers = new TreeMap<>(reported.containers());
         ranks.stream()
                 .filter(rank -> !rank.ended())
                 .collect(Collectors.groupingBy(
@@ -37,7 +37,8 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                                     .toList());
                 });
         return new RankedRoutes(
-                new ReportedRoutes(routes, containers, told.nodes(), told.withoutOffers(), told.longDead()), ranks);
+                new ReportedRoutes(routes, containers, reported.nodes(), reported.withoutRoutes(), reported.longDead()),
+                ranks);
     }
 
     private static NodeRoutes ranked(NodeRoutes nodeRoutes, Map<String, Instant> since) {
@@ -46,11 +47,10 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                         .map(one::since)
                         .orElse(one))
                 .toList();
-        List<PassthroughRoute> names = nodeRoutes.passed().claims().stream()
-                .map(one ->
-                        one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
+        List<PassthroughRoute> names = nodeRoutes.passthrough().claims().stream()
+                .map(one -> one.with(one.state(), since.getOrDefault(one.name().toString(), one.since())))
                 .toList();
-        List<PassthroughReservation> stopped = nodeRoutes.passed().stopped().stream()
+        List<PassthroughReservation> stopped = nodeRoutes.passthrough().stopped().stream()
                 .map(one -> new PassthroughReservation(
                         one.name(),
                         one.kind(),
@@ -58,7 +58,8 @@ record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {
                         since.getOrDefault(one.name().toString(), one.since()),
                         one.gone()))
                 .toList();
-        NodeRoutes next = nodeRoutes.withRoutes(routes).with(nodeRoutes.passed().with(names, stopped));
+        NodeRoutes next =
+                nodeRoutes.withRoutes(routes).with(nodeRoutes.passthrough().with(names, stopped));
         // Unchanged routes keep their object, so that later comparisons succeed by identity.
         return next.equals(nodeRoutes) ? nodeRoutes : next;
     }

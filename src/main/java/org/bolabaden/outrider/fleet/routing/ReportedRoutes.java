@@ -28,40 +28,40 @@ import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
  * @param routes the routes and passthrough names of each node's Traefik
  * @param containers the containers with Outrider's own labels
  * @param nodes the nodes of services.yaml at that time, to recognise those that are renamed later
- * @param withoutOffers since when each such node has answered without routes
+ * @param withoutRoutes since when each such node has answered without routes
  * @param longDead the nodes that have been dead for ten minutes
  */
 record ReportedRoutes(
         Map<NodeName, NodeRoutes> routes,
         Map<NodeName, List<PublishedPortService>> containers,
         Map<NodeName, Node> nodes,
-        Map<NodeName, Instant> withoutOffers,
+        Map<NodeName, Instant> withoutRoutes,
         Set<NodeName> longDead) {
 
     /**
      * Takes over what was heard, and forgets the nodes that have left the fleet.
      */
     ReportedRoutes after(
-            ConfiguredNodes nodes, LatestPeerReports heard, LocalRouteClaims own, Set<NodeName> dead, Instant now) {
+            ConfiguredNodes nodes, LatestPeerReports reports, LocalRouteClaims own, Set<NodeName> dead, Instant now) {
         Map<NodeName, NodeRoutes> nextRoutes = new TreeMap<>(routes);
         Map<NodeName, Instant> since = new HashMap<>();
-        heard.offers()
-                .forEach((node, offers) -> offers.ifPresentOrElse(
+        reports.routesByNode()
+                .forEach((node, nodeRoutes) -> nodeRoutes.ifPresentOrElse(
                         routes -> nextRoutes.put(node, routes),
-                        () -> since.put(node, withoutOffers.getOrDefault(node, now))));
+                        () -> since.put(node, withoutRoutes.getOrDefault(node, now))));
         nextRoutes.keySet().retainAll(nodes.peers());
         nextRoutes.keySet().removeAll(overdue(since, now));
         since.keySet().retainAll(nextRoutes.keySet());
-        own.offers().ifPresent(routes -> nextRoutes.put(nodes.self(), routes));
+        own.nodeRoutes().ifPresent(routes -> nextRoutes.put(nodes.self(), routes));
         return new ReportedRoutes(
-                nextRoutes, containersAfter(nodes, heard, own.containers()), nodes.nodes(), since, dead);
+                nextRoutes, containersAfter(nodes, reports, own.containers()), nodes.nodes(), since, dead);
     }
 
     private Map<NodeName, List<PublishedPortService>> containersAfter(
-            ConfiguredNodes configuredNodes, LatestPeerReports heard, List<PublishedPortService> own) {
+            ConfiguredNodes configuredNodes, LatestPeerReports reports, List<PublishedPortService> own) {
         Map<NodeName, List<PublishedPortService>> all =
                 NodeRenameMigrator.carry(containers, nodes, configuredNodes.nodes());
-        all.putAll(new PeerContainers(heard.containers()).understood());
+        all.putAll(new PeerContainers(reports.containers()).understood());
         all.keySet().retainAll(configuredNodes.peers());
         all.put(configuredNodes.self(), own);
         all.values().removeIf(List::isEmpty);
@@ -70,7 +70,7 @@ record ReportedRoutes(
 
     /** Returns the nodes that have answered without routes for too long. */
     Set<NodeName> overdue(Instant now) {
-        return overdue(withoutOffers, now);
+        return overdue(withoutRoutes, now);
     }
 
     static Set<NodeName> overdue(Map<NodeName, Instant> since, Instant now) {

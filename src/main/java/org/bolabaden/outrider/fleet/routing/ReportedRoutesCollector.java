@@ -43,41 +43,41 @@ record ReportedRoutesCollector(
 
     private record Own(FleetRouteClaims claims) {}
 
-    private record Told(FleetRouteClaims claims) {}
+    private record Reported(FleetRouteClaims claims) {}
 
     private record BelowPatterns(List<ClaimedHost> hosts) {}
 
     /** Returns this node's claims at the last decision. */
     FleetRouteClaims before() {
         LocalRouteClaims last = previous.own;
-        List<Object> inputs = List.of(configuredNodes.self(), last.offers(), last.containers());
+        List<Object> inputs = List.of(configuredNodes.self(), last.nodeRoutes(), last.containers());
         return steps.of(Before.class, inputs, () -> new Before(last.claims(configuredNodes.self())))
                 .claims();
     }
 
-    LocalRouteClaims own(Optional<PassthroughRouteClassifier> names) {
-        StoppedContainerClaimRetention stopped = stopped();
+    LocalRouteClaims own(Optional<PassthroughRouteClassifier> classifier) {
+        StoppedContainerClaimRetention retention = retention();
         LocalRoutes routes = previous.own
                 .traefik()
                 .after(
                         input.own().traefik(),
                         configured,
                         resolved(),
-                        input.links().links(),
-                        stopped)
-                .besideContainers(askedBelowPatterns());
+                        input.connectivity().links(),
+                        retention)
+                .besideContainers(requestedBelowPatterns());
         LocalRouteClaims own = previous.own.after(
                 routes,
-                names,
+                classifier,
                 input.own()
                         .docker()
-                        .map(docker -> docker.offersOf(
+                        .map(docker -> docker.publishedFor(
                                 place -> previous.holders.stored().projectOn(configuredNodes.self(), place))),
-                stopped);
-        return asksDocker() ? own : new LocalRouteClaims(routes, own.passed(), List.of(), own.begun());
+                retention);
+        return asksDocker() ? own : new LocalRouteClaims(routes, own.passthrough(), List.of(), own.begun());
     }
 
-    private List<ClaimedHost> askedBelowPatterns() {
+    private List<ClaimedHost> requestedBelowPatterns() {
         Optional<ContainerStates> docker = input.own().docker().flatMap(LocalPublishedServices::states);
         return steps.of(
                         BelowPatterns.class,
@@ -92,22 +92,22 @@ record ReportedRoutesCollector(
                 .hosts();
     }
 
-    Optional<PassthroughRouteClassifier> ownNames() {
+    Optional<PassthroughRouteClassifier> classifier() {
         return input.own()
                 .traefik()
-                .map(reading -> steps.of(
+                .map(poll -> steps.of(
                         PassthroughRouteClassifier.class,
-                        List.of(reading.config(), reading.version(), reading.edge(), configured, resolved()),
-                        () -> TlsPassthroughDiscoveryAdapter.own(reading, configured, resolved())));
+                        List.of(poll.config(), poll.version(), poll.edge(), configured, resolved()),
+                        () -> TlsPassthroughDiscoveryAdapter.classifier(poll, configured, resolved())));
     }
 
-    RankedRoutes offers(LocalRouteClaims own, FleetRouteClaims before, GoneNotes notes) {
+    RankedRoutes ranked(LocalRouteClaims own, FleetRouteClaims before, GoneNotes notes) {
         NodeName self = configuredNodes.self();
-        Set<NodeName> longDead = ReportedRoutes.overdue(input.links().dead(), input.now());
-        Set<String> stopped = stoppedPassedNames(notes);
+        Set<NodeName> longDead = ReportedRoutes.overdue(input.connectivity().dead(), input.now());
+        Set<String> stopped = stoppedPassthroughNames(notes);
         Set<NodeName> complete = complete(own);
         List<ClaimRank> stored = previous.holders.stored().ranks();
-        List<Object> ofSelf = List.of(own.offers(), own.containers(), own.begun(), stopped);
+        List<Object> ofSelf = List.of(own.nodeRoutes(), own.containers(), own.begun(), stopped);
         List<Object> inputs = List.of(
                 configuredNodes,
                 input.peers(),
@@ -116,31 +116,31 @@ record ReportedRoutesCollector(
                 complete,
                 longDead,
                 previous.routes.overdue(input.now()));
-        ReportedRoutes told = steps.of(
+        ReportedRoutes reported = steps.of(
                 ReportedRoutes.class,
                 inputs,
                 () -> previous.routes.after(configuredNodes, input.peers(), own, longDead, input.now()));
-        Told unranked = steps.of(
-                Told.class,
-                List.of(told.routes(), told.containers()),
-                () -> new Told(FleetRouteClaims.of(told.routes(), told.containers())));
+        Reported unranked = steps.of(
+                Reported.class,
+                List.of(reported.routes(), reported.containers()),
+                () -> new Reported(FleetRouteClaims.of(reported.routes(), reported.containers())));
         return steps.of(RankedRoutes.class, inputs, () -> {
             FleetView fleet = HolderState.view(input, configuredNodes);
             Stream<ClaimRank> recalled = own.begun().isEmpty()
                     ? Stream.empty()
                     : fleet.ofEarlierRelease().stream()
                             .flatMap(peer -> agesBy(peer).ranksOf(self));
-            ClaimRankMerger decision =
+            ClaimRankMerger merger =
                     new ClaimRankMerger(fleet, unranked.claims().all(), before.all(), stopped, complete, longDead);
-            return RankedRoutes.of(told, decision.after(stored, recalled, previous.routes.longDead()));
+            return RankedRoutes.of(reported, merger.after(stored, recalled, previous.routes.longDead()));
         });
     }
 
-    private Set<String> stoppedPassedNames(GoneNotes notes) {
-        StoppedContainerClaimRetention stopped = stopped();
+    private Set<String> stoppedPassthroughNames(GoneNotes notes) {
+        StoppedContainerClaimRetention retention = retention();
         return notes.of(configuredNodes.self()).stream()
                 .filter(one -> one.key().kind() == RouteClaimKey.Kind.PASSED
-                        && stopped.keeps(one.key().id(), one.since()))
+                        && retention.keeps(one.key().id(), one.since()))
                 .map(one -> one.key().id())
                 .collect(Collectors.toSet());
     }
@@ -151,9 +151,9 @@ record ReportedRoutesCollector(
      */
     private Set<NodeName> complete(LocalRouteClaims own) {
         Set<NodeName> nodes = new HashSet<>();
-        input.peers().offers().forEach((peer, offers) -> {
+        input.peers().routesByNode().forEach((peer, routes) -> {
             if (agesBy(peer).begun().isEmpty()
-                    && (offers.isPresent() || !previous.routes.routes().containsKey(peer))) {
+                    && (routes.isPresent() || !previous.routes.routes().containsKey(peer))) {
                 nodes.add(peer);
             }
         });
@@ -171,19 +171,23 @@ record ReportedRoutesCollector(
         NodeName self = configuredNodes.self();
         GoneState last = previous.gone;
         FleetRouteClaims claims = steps.of(
-                        Own.class, List.of(self, own.offers(), own.containers()), () -> new Own(own.claims(self)))
+                        Own.class, List.of(self, own.nodeRoutes(), own.containers()), () -> new Own(own.claims(self)))
                 .claims();
         Optional<ContainerStates> docker = input.own().docker().flatMap(LocalPublishedServices::states);
         boolean asksDocker = asksDocker();
-        List<Object> routes = List.of(own.traefik().isRead(), own.traefik().missed());
+        List<Object> routes = List.of(own.traefik().isRead(), own.traefik().grace());
         List<Object> known = List.of(last.notes(), last.names(), last.expired(input.now()));
         List<Object> inputs =
                 List.of(configuredNodes, input.peers().gone(), before, claims, routes, docker, asksDocker, known);
         return steps.of(GoneNotes.class, inputs, () -> {
-            List<GoneNote> missing = last.own(self, before, claims, own.traefik(), docker, asksDocker, input.now())
+            List<GoneNote> ownNotes = last.own(self, before, claims, own.traefik(), docker, asksDocker, input.now())
                     .after(last.notes().of(self), input.now());
             return last.notes()
-                    .after(self, missing, configuredNodes.peers(), input.peers().gone());
+                    .after(
+                            self,
+                            ownNotes,
+                            configuredNodes.peers(),
+                            input.peers().gone());
         });
     }
 
@@ -195,13 +199,13 @@ record ReportedRoutesCollector(
                 .isPresent();
     }
 
-    private StoppedContainerClaimRetention stopped() {
+    private StoppedContainerClaimRetention retention() {
         Set<String> kept = new HashSet<>(previous.gone.kept(configuredNodes.self()));
         kept.addAll(previous.holders.kept());
         return new StoppedContainerClaimRetention(kept, input.now());
     }
 
     private Map<String, List<InetAddress>> resolved() {
-        return input.links().hops().resolved();
+        return input.connectivity().hops().resolved();
     }
 }

@@ -65,12 +65,12 @@ record RoutingDecisionAssembler(
 
         // The peers keep this node's last routes meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeRoutes> routes =
-                input.recovering() ? Optional.empty() : own.traefik().offers();
+                input.recovering() ? Optional.empty() : own.traefik().nodeRoutes();
         return steps.of(
                 LocalRoutingReport.class,
-                List.of(routes, passthrough.offers(), own.containers(), own.begun(), nodes, gone, holders),
+                List.of(routes, passthrough.report(), own.containers(), own.begun(), nodes, gone, holders),
                 () -> new LocalRoutingReport(
-                        routes.map(nodeRoutes -> nodeRoutes.with(passthrough.offers())),
+                        routes.map(nodeRoutes -> nodeRoutes.with(passthrough.report())),
                         own.containers(),
                         HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), nodes.self()),
                         gone.report(nodes.self()),
@@ -85,9 +85,9 @@ record RoutingDecisionAssembler(
             UndeclaredPoolWarnings pools,
             GoneNotes gone) {
         OwnersFile owners =
-                new OwnersFile(Optional.of(nodes.self()), input.links().dead(), pools.told());
+                new OwnersFile(Optional.of(nodes.self()), input.connectivity().dead(), pools.reportedAt());
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
-        report.offers().ifPresent(own -> routes.put(nodes.self(), own));
+        report.routes().ifPresent(own -> routes.put(nodes.self(), own));
         return new SavedRouting(
                 routes,
                 labelled.known(),
@@ -144,26 +144,26 @@ record RoutingDecisionAssembler(
         if (input.recovering()) {
             return PlannedProxyFiles.NONE;
         }
-        String authorities = input.own().authorities();
+        String caCertificates = input.own().caCertificates();
         OptionalInt relayPort = input.own().relayPort();
         boolean holding =
                 input.drains().holds().stream().anyMatch(hold -> !hold.held().isEmpty());
         return steps.of(
                 PlannedProxyFiles.class,
-                List.of(configured, choices, moves.hops(), challenges, relayPort, passthrough, authorities, holding),
+                List.of(configured, choices, moves.hops(), challenges, relayPort, passthrough, caCertificates, holding),
                 () -> new ProxyFilePlanner(configured.settings())
                         .hop(choices.with(moves.hops()), holding)
                         .challenges(challenges, relayPort)
-                        .passed(passthrough)
-                        .with(NodeCaCertificates.wantedCopy(configured.settings(), moves.hops(), authorities)));
+                        .passthrough(passthrough)
+                        .with(NodeCaCertificates.desiredCopy(configured.settings(), moves.hops(), caCertificates)));
     }
 
     boolean awaitsNodes(NodeMoves moves) {
-        return steps.of(Awaited.class, List.of(configured, moves, input.peers().offers()), () -> {
-                    Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
-                    answered.addAll(input.peers().offers().keySet());
-                    Set<String> names =
-                            PeerTraefikUrlValidator.names(configured.settings(), configured.registry(), moves.offers());
+        return steps.of(Awaited.class, List.of(configured, moves, input.peers().routesByNode()), () -> {
+                    Set<NodeName> answered = new HashSet<>(moves.routesByNode().keySet());
+                    answered.addAll(input.peers().routesByNode().keySet());
+                    Set<String> names = PeerTraefikUrlValidator.names(
+                            configured.settings(), configured.registry(), moves.routesByNode());
                     return new Awaited(!answered.containsAll(nodes.peers())
                             || !moves.hops().resolved().keySet().containsAll(names));
                 })

@@ -53,14 +53,14 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  */
 public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
-    private static final Duration PACE = Duration.ofSeconds(1);
-    private static final Duration MAX_TURN = Duration.ofSeconds(60);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_ITERATION = Duration.ofSeconds(60);
 
     private final Inputs inputs;
-    private final Followers followers;
+    private final Listeners listeners;
     private final EventSink events;
     private final InstantSource clock;
-    private final RoutingStateStore disk;
+    private final RoutingStateStore store;
     private final FleetRoutingInputSources sources;
     private final PeriodicWorker worker;
     private final Object deciding = new Object();
@@ -77,24 +77,24 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     /**
      * What the stage reads and uses of the other stages.
      *
-     * @param files supplies the configuration of the user's files
+     * @param configured supplies the configuration of the user's files
      * @param contact supplies which peers answer
      * @param checked gives the state of a decision's copies; it is not called for the first decision
-     * @param authoritiesFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
+     * @param caCopyFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
      * @param routers takes Outrider's own router to Traefik's API
      * @param snapshots takes each reading of Traefik before this stage does
      * @param engine checks the nodes' edges; it is not called before the stage has started
      * @param clients the event loop that answers public requests
      */
     public record Inputs(
-            Supplier<Configuration> files,
+            Supplier<Configuration> configured,
             Supplier<LatestPeerReports> peers,
             Supplier<PeerContact> contact,
             Supplier<Drains> drains,
             Function<RoutingDecision, Map<TurnEligibility.Of, TurnEligibility>> checked,
-            Supplier<Optional<String>> authoritiesFault,
+            Supplier<Optional<String>> caCopyFault,
             RouterWriter routers,
-            TraefikPoller.Planning snapshots,
+            TraefikPoller.PlannerListener snapshots,
             Supplier<ProbeEngine> engine,
             Path stateDirectory,
             Vertx clients) {}
@@ -107,36 +107,36 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
      * @param watch is run whenever {@link RoutingDecisionLoop#watched} may have changed
      * @param checker has a backend checked soon
      */
-    public record Followers(Runnable planner, Runnable peers, Runnable watch, Consumer<BackendId> checker) {}
+    public record Listeners(Runnable planner, Runnable peers, Runnable watch, Consumer<BackendId> checker) {}
 
     /** Makes the first decision from what an earlier process knew. Asks neither Traefik, Docker nor a peer yet. */
-    public RoutingDecisionLoop(Inputs inputs, Followers followers, EventSink events, InstantSource clock) {
+    public RoutingDecisionLoop(Inputs inputs, Listeners listeners, EventSink events, InstantSource clock) {
         this.inputs = inputs;
-        this.followers = followers;
+        this.listeners = listeners;
         this.events = events;
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "discovery",
-                MAX_TURN,
-                PACE,
+                MAX_ITERATION,
+                INTERVAL,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.disk = new RoutingStateStore(inputs.stateDirectory(), events);
+        this.store = new RoutingStateStore(inputs.stateDirectory(), events);
         this.sources = new FleetRoutingInputSources(
-                inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
+                inputs, store.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new CurrentRoutingQueries(this::routing, sources);
         PreviousRoutingState previous = PreviousRoutingState.of(
-                disk.last(),
-                inputs.files().get(),
-                sources.rendered.mark().orElseGet(HopSecret::random),
+                store.last(),
+                inputs.configured().get(),
+                sources.fromOutput.secret().orElseGet(HopSecret::random),
                 clock.instant());
         RoutingDecision first = FleetRoutingCalculator.decide(sources.input(previous, Map.of()), previous);
         first.discovered().stream()
                 .flatMap(now -> now.events(Optional.empty(), previous))
                 .forEach(events::emit);
         this.routing = new ObservableValue<>(
-                first, (_, next) -> next.previous().results.hadNews());
+                first, (_, next) -> next.previous().results.hasChanged());
         this.handedOn = first;
     }
 
@@ -163,11 +163,11 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     }
 
     /** Tells this stage that a peer sent a report, or that a verdict has changed. Never blocks. */
-    public void heard() {
+    public void wake() {
         worker.wake();
     }
 
-    private Duration turn() {
+    private Duration iterate() {
         RoutingDecision before = handedOn;
         RoutingDecision now = decide();
         now.discovered().map(DiscoveryRoutingResult::state).ifPresent(this::testLinks);
@@ -178,17 +178,17 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         if (sources.areAtRest() && !now.previous().holders.stored().waits()) {
             worker.mayRest();
         }
-        return TimerCoalescer.pause(PACE);
+        return TimerCoalescer.pause(INTERVAL);
     }
 
     private void save() {
-        synchronized (disk) {
+        synchronized (store) {
             // A process that is ended during a recovery leaves no half state, so the next one recovers again.
             routing.get()
                     .discovered()
                     .filter(now -> !now.input().recovering())
                     .map(DiscoveryRoutingResult::saved)
-                    .ifPresent(disk::save);
+                    .ifPresent(store::save);
         }
     }
 
@@ -247,8 +247,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
             routing.set(next);
             return;
         }
-        synchronized (disk) {
-            disk.save(holders);
+        synchronized (store) {
+            store.save(holders);
             routing.set(next);
         }
     }
@@ -258,25 +258,25 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
                 discovered.choices(),
                 inputs.contact().get(),
                 NodeLivenessProbeTarget.ofPeers(
-                        discovered.configured(), discovered.choices().offers()));
+                        discovered.configured(), discovered.choices().routesByNode()));
     }
 
     private void handOn(RoutingDecision before, RoutingDecision now) {
         // This comes first, so that the peers hear of a new copy and of its condition together.
         if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
-            followers.watch().run();
+            listeners.watch().run();
         }
         if (!Objects.equals(now.report(), before.report())) {
             waiters.releaseAll();
-            followers.peers().run();
+            listeners.peers().run();
         }
         if (!now.state().equals(before.state())) {
             before.state()
                     .ifPresent(last ->
-                            now.state().ifPresent(next -> next.movedSince(last).forEach(followers.checker())));
+                            now.state().ifPresent(next -> next.movedSince(last).forEach(listeners.checker())));
         }
         if (!Objects.equals(now.running(), before.running()) || !now.planned().equals(before.planned())) {
-            followers.planner().run();
+            listeners.planner().run();
         }
     }
 
@@ -324,7 +324,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         RoutingDecision last = routing.get();
         return Stream.concat(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
-                        last.planned().passed().stream()
+                        last.planned().passthrough().stream()
                                 .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
                 .toList();
     }
@@ -349,7 +349,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     }
 
     private Stream<PeriodicWorker> ownWorkers() {
-        return Stream.of(worker, sources.links.worker(), sources.passing.worker());
+        return Stream.of(worker, sources.links.worker(), sources.passthrough.worker());
     }
 
     @Override
@@ -360,7 +360,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     private void announce(Set<String> updates) {
         if (healthyRoutes.updates(updates)) {
-            followers.peers().run();
+            listeners.peers().run();
         }
     }
 }

@@ -36,7 +36,7 @@ public final class RoutingFromSavedState {
                 configured,
                 FleetRoutingInput.OwnNode.unread(new NodeCaCertificates().text(settings)),
                 LatestPeerReports.NONE,
-                new FleetRoutingInput.LinkFacts(
+                new FleetRoutingInput.Connectivity(
                         HopProbeSnapshotFile.in(settings.stateDir()).read(),
                         saved.links(configured),
                         saved.owners().dead()),

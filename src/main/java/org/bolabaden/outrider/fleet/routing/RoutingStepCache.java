@@ -16,7 +16,7 @@ final class RoutingStepCache {
 
     private final Kept before;
     private final Map<Class<?>, Result> now = new HashMap<>();
-    private boolean news;
+    private boolean changed;
 
     private record Result(List<?> inputs, Object value) {}
 
@@ -26,16 +26,16 @@ final class RoutingStepCache {
         static final Kept NONE = new Kept(Map.of(), true);
 
         private final Map<Class<?>, Result> byStep;
-        private final boolean news;
+        private final boolean changed;
 
-        private Kept(Map<Class<?>, Result> byStep, boolean news) {
+        private Kept(Map<Class<?>, Result> byStep, boolean changed) {
             this.byStep = Map.copyOf(byStep);
-            this.news = news;
+            this.changed = changed;
         }
 
         /** Returns true if any step had other inputs than in the decision before. */
-        boolean hadNews() {
-            return news;
+        boolean hasChanged() {
+            return changed;
         }
     }
 
@@ -52,7 +52,7 @@ final class RoutingStepCache {
     <T> T of(Class<T> step, List<?> inputs, Supplier<T> computation) {
         Result last = before.byStep.get(step);
         boolean same = last != null && last.inputs().equals(inputs);
-        news |= !same;
+        changed |= !same;
         Object value = last != null && same ? last.value() : computation.get();
         if (last != null && Objects.equals(value, last.value())) {
             value = last.value();
@@ -71,6 +71,6 @@ final class RoutingStepCache {
     }
 
     Kept kept() {
-        return new Kept(now, news);
+        return new Kept(now, changed);
     }
 }

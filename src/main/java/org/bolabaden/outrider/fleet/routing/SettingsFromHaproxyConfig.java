@@ -17,19 +17,19 @@ import org.bolabaden.outrider.support.files.FileContent;
  */
 final class SettingsFromHaproxyConfig {
     private static final Pattern KEY = Pattern.compile("var\\(txn\\.to\\),field\\(1,/\\) -m str ([0-9a-f]{32}) ");
-    private static final Pattern MARK =
-            Pattern.compile("proxy-authenticate \"" + HopHeaders.MARK_PREFIX + "([0-9a-f]{32})\"");
+    private static final Pattern SECRET =
+            Pattern.compile("proxy-authenticate \"" + HopHeaders.SECRET_PREFIX + "([0-9a-f]{32})\"");
     private static final Pattern PORT = Pattern.compile("(?m)^ +bind \\S*:([0-9]{1,5})(?: |$)");
 
     static final SettingsFromHaproxyConfig NONE = new SettingsFromHaproxyConfig("");
 
     private final Optional<String> hopKey;
-    private final Optional<HopSecret> mark;
+    private final Optional<HopSecret> secret;
     private final Set<Integer> ports;
 
     private SettingsFromHaproxyConfig(String text) {
         this.hopKey = KEY.matcher(text).results().map(found -> found.group(1)).findFirst();
-        this.mark = MARK.matcher(text)
+        this.secret = SECRET.matcher(text)
                 .results()
                 .map(found -> new HopSecret(found.group(1)))
                 .findFirst();
@@ -49,7 +49,7 @@ final class SettingsFromHaproxyConfig {
     private static String text(NodeSettings.Template template) {
         try {
             return FileContent.of(template.output()).text();
-        } catch (IOException notRendered) {
+        } catch (IOException noOutput) {
             return "";
         }
     }
@@ -59,8 +59,8 @@ final class SettingsFromHaproxyConfig {
         return hopKey;
     }
 
-    Optional<HopSecret> mark() {
-        return mark;
+    Optional<HopSecret> secret() {
+        return secret;
     }
 
     /** Returns true if it is this node's own HAProxy that listens at the port. */

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The first seconds of a node that has lost its state directory while its proxies go on serving. Their files have
- * routes, hops and leases that this process does not know yet. So it changes no file and shares nothing with its peers until
- * it has learnt them again. Thread-safe.
+ * routes, hops and leases that this process does not know yet. So it changes no file and shares nothing with its peers
+ * until it has learnt them again. Thread-safe.
  */
 final class StateDirectoryLossRecovery {
     // A recovery takes some seconds, and half a minute on an overloaded machine. A hop that fails its test, or a dead
@@ -31,8 +31,8 @@ final class StateDirectoryLossRecovery {
     StateDirectoryLossRecovery(NodeSettings settings, SavedRouting saved) {
         underWay = settings.discovery().isPresent()
                 && saved.routes().isEmpty()
-                && OutriderOwnedRouterFile.rendered(settings.templates()).stream()
-                        .anyMatch(rendered -> Files.exists(OutriderOwnedRouterFile.HOP.beside(rendered)));
+                && OutriderOwnedRouterFile.outputs(settings.templates()).stream()
+                        .anyMatch(output -> Files.exists(OutriderOwnedRouterFile.HOP.beside(output)));
     }
 
     boolean isUnderWay() {
@@ -46,24 +46,24 @@ final class StateDirectoryLossRecovery {
      * @param down the peers that are not waited for, since several requests in a row have failed. One late response
      *     must not cost their routes
      */
-    boolean endsWith(DiscoveryRoutingResult decided, Supplier<Set<NodeName>> down) {
-        boolean ends = underWay && (deadline.hasPassed() || isComplete(decided, down.get()));
+    boolean endsWith(DiscoveryRoutingResult result, Supplier<Set<NodeName>> down) {
+        boolean ends = underWay && (deadline.hasPassed() || isComplete(result, down.get()));
         if (ends) {
             underWay = false;
         }
         return ends;
     }
 
-    private static boolean isComplete(DiscoveryRoutingResult decided, Set<NodeName> down) {
-        FleetRoutingInput input = decided.input();
+    private static boolean isComplete(DiscoveryRoutingResult result, Set<NodeName> down) {
+        FleetRoutingInput input = result.input();
         LatestPeerReports peers = input.peers();
         boolean heard = peers.removed()
                 || ConfiguredNodes.of(input.configured()).peers().stream()
-                        .allMatch(peer -> peers.offers().containsKey(peer) || down.contains(peer));
+                        .allMatch(peer -> peers.routesByNode().containsKey(peer) || down.contains(peer));
         return heard
                 && !lacksContainers(input)
-                && decided.state().choices().areTested()
-                && decided.passthrough().isTested();
+                && result.state().choices().areTested()
+                && result.passthrough().isTested();
     }
 
     /** Returns true if Docker is to be read, and has not answered this process. */

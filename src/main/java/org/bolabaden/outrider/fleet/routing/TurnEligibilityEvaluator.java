@@ -26,11 +26,11 @@ public final class TurnEligibilityEvaluator {
      * and so is up.
      */
     public static Map<TurnEligibility.Of, TurnEligibility> of(
-            RoutingDecision decided,
+            RoutingDecision decision,
             Function<BackendId, Optional<BackendVerdict>> verdicts,
             Drains drains,
             Instant now) {
-        Registry registry = decided.running().registry();
+        Registry registry = decision.running().registry();
         Map<TurnEligibility.Of, TurnEligibility> states = new HashMap<>();
         registry.services().values().stream()
                 .filter(service -> service.copyPolicy().standsIn())
@@ -47,14 +47,14 @@ public final class TurnEligibilityEvaluator {
                                         BinaryOperator.minBy(Comparator.naturalOrder())));
                     }
                 });
-        decided.planned().passed().stream()
+        decision.planned().passthrough().stream()
                 .map(PassthroughService::copies)
-                .filter(copies -> copies.setting().standsIn())
+                .filter(copies -> copies.copyPolicy().standsIn())
                 .forEach(copies -> copies.all()
                         .forEach(copy -> state(copy.status(), copy.drained())
                                 .ifPresent(state -> states.put(
                                         new TurnEligibility.Of(
-                                                ClaimedPlace.passed(
+                                                ClaimedPlace.passthrough(
                                                         copies.name().host(),
                                                         copies.name().port()),
                                                 copy.node()),

@@ -45,7 +45,7 @@ record UnclosedFailoverConnectionWarnings(
                 running.registry().services().values().stream()
                         .filter(service -> service.copyPolicy().standsIn()
                                 && ClaimedPlace.of(service).equals(place))
-                        .filter(service -> !service.route().orElseThrow().variants().stream()
+                        .filter(service -> !service.route().orElseThrow().routers().stream()
                                 .allMatch(router -> canEnd(service, router)))
                         .findFirst()
                         .map(_ -> "Outrider can close them only if HAProxy forwards them with the"

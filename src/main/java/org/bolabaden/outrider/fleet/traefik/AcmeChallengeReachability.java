@@ -20,10 +20,10 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * Finds out how an HTTP-01 challenge gets through this node's Traefik to Outrider. Pure.
  *
  * <p>Traefik's own resolver has the highest priority of all, and the redirection of an entry point the next by default.
- * Both lie above what a router in a file may have. So the CA is redirected to HTTPS, where an address list, authentication,
- * TLS options or a TCP router may stop it. In that case a TCP router, which comes before every HTTP router, hands the
- * connections of the HTTP entry point to Outrider during the order. That entry point serves nothing but its
- * redirection, which Outrider then sends itself.
+ * Both lie above what a router in a file may have. So the CA is redirected to HTTPS, where an address list,
+ * authentication, TLS options or a TCP router may stop it. In that case a TCP router, which comes before every HTTP
+ * router, hands the connections of the HTTP entry point to Outrider during the order. That entry point serves nothing
+ * but its redirection, which Outrider then sends itself.
  *
  * <p>Traefik also puts the middlewares of an entry point in front of every HTTP router there. Its own resolver gets
  * past them by TLS-ALPN-01, which Outrider cannot answer: Traefik ignores such a certificate in a file, refuses
@@ -40,7 +40,8 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
     // Traefik refuses a router above this priority.
     private static final long HIGHEST_PRIORITY = Long.MAX_VALUE - 1_000;
     private static final String RESOLVER = "acme-http@internal";
-    private static final Set<String> LOGINS_AND_LISTS = Set.of("basicauth", "digestauth", "ipallowlist", "ipwhitelist");
+    private static final Set<String> AUTH_AND_ALLOWLISTS =
+            Set.of("basicauth", "digestauth", "ipallowlist", "ipwhitelist");
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
 
@@ -151,10 +152,10 @@ public record AcmeChallengeReachability(NodeSettings.Traefik traefik, TraefikCon
                 Protocol.HTTP,
                 running.http().middlewares(),
                 plain().map(EntryPoint::middlewares).orElse(List.of()));
-        if (all.stream().anyMatch(one -> LOGINS_AND_LISTS.contains(one.type()))) {
+        if (all.stream().anyMatch(one -> AUTH_AND_ALLOWLISTS.contains(one.type()))) {
             return Barrier.CERTAIN;
         }
-        return all.stream().anyMatch(one -> one.guards() || one.redirects() || one.rewritesPath())
+        return all.stream().anyMatch(one -> one.controlsAccess() || one.redirects() || one.rewritesPath())
                 ? Barrier.POSSIBLE
                 : Barrier.NONE;
     }

@@ -43,8 +43,9 @@ public record AcmeChallengeRelayRouters(List<String> entryPoints, Endpoint relay
     @Override
     public String text() {
         String header = oldRules ? "Headers" : "Header";
-        String ofNode =
-                marked ? " && " + header + "Regexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)" : "";
+        String ofNode = marked
+                ? " && " + header + "Regexp(`" + HopHeaders.SECRET + "`, `^" + HopHeaders.SECRET_PREFIX + "`)"
+                : "";
         String path = "PathPrefix(`" + PATH + "`) && ";
         String ofClient = path + "!(" + header + "Regexp(`" + HEADER + "`, `.`)" + ofNode + ")";
         String ofOutrider = path + header + "(`" + HEADER + "`, `" + OF_TRAEFIK + "`)" + ofNode;

@@ -20,7 +20,11 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param nodes the IP addresses of the nodes, whose checks must go on reaching Traefik meanwhile
  */
 public record AcmeHttp01ChallengeRouters(
-        AcmeChallengeReachability path, List<String> names, Endpoint listener, boolean validating, List<String> nodes)
+        AcmeChallengeReachability reachability,
+        List<String> names,
+        Endpoint listener,
+        boolean validating,
+        List<String> nodes)
         implements OutriderOwnedRouters {
     private static final String NAME = ":acme:order";
     private static final String ALL = "HostSNI(`*`)";
@@ -35,21 +39,22 @@ public record AcmeHttp01ChallengeRouters(
         String rule = names.stream()
                 .map(OutriderOwnedRouter::hostByPattern)
                 .collect(Collectors.joining(" || ", "PathPrefix(`" + AcmeChallengeRelayRouters.PATH + "`) && (", ")"));
-        boolean oldRules = path.running().oldRules().orElse(true);
-        OutriderOwnedRouter.Route route = OutriderOwnedRouter.http(NAME, rule, path.priority(), NAME);
-        OutriderOwnedRouter plain =
-                path.plainEntryPoints().isEmpty() ? route.atDefaultEntryPoints() : route.at(path.plainEntryPoints());
+        boolean oldRules = reachability.running().oldRules().orElse(true);
+        OutriderOwnedRouter.Route route = OutriderOwnedRouter.http(NAME, rule, reachability.priority(), NAME);
+        OutriderOwnedRouter plain = reachability.plainEntryPoints().isEmpty()
+                ? route.atDefaultEntryPoints()
+                : route.at(reachability.plainEntryPoints());
         RouterYamlBuilder file = new RouterYamlBuilder(
                         "while the fleet orders certificates for these names, it answers their challenges.")
                 .add(plain.inNewSyntax(oldRules))
-                .add(OutriderOwnedRouter.http(NAME + ":tls", rule, path.priority(), NAME)
-                        .at(List.of(path.secure()))
+                .add(OutriderOwnedRouter.http(NAME + ":tls", rule, reachability.priority(), NAME)
+                        .at(List.of(reachability.secure()))
                         .withTls()
                         .inNewSyntax(oldRules))
                 .define(ConfigElementKind.HTTP_SERVICE, NAME, servers("url", "http://" + listener));
-        path.takenEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, ALL));
-        if (validating && path.barrier() != AcmeChallengeReachability.Barrier.NONE) {
-            path.freeEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, allButTheNodes()));
+        reachability.takenEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, ALL));
+        if (validating && reachability.barrier() != AcmeChallengeReachability.Barrier.NONE) {
+            reachability.freeEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, allButTheNodes()));
         }
         return file.text();
     }

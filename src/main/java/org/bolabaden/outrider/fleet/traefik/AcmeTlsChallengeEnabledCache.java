@@ -11,18 +11,18 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class AcmeTlsChallengeEnabledCache {
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    private Optional<Boolean> response = Optional.empty();
+    private Optional<Boolean> enabled = Optional.empty();
     private Deadline stale = Deadline.now();
 
-    boolean ask(TraefikApi api) {
-        if (response.isEmpty() || stale.hasPassed()) {
+    boolean get(TraefikApi api) {
+        if (enabled.isEmpty() || stale.hasPassed()) {
             stale = Deadline.after(KEPT);
-            response = Optional.of(api.usesTlsChallenge());
+            enabled = Optional.of(api.usesTlsChallenge());
         }
-        return response.orElse(false);
+        return enabled.orElse(false);
     }
 
     void forget() {
-        response = Optional.empty();
+        enabled = Optional.empty();
     }
 }

@@ -80,21 +80,21 @@ final class ApiConnection implements AutoCloseable {
      * Sends a GET for a path with its query. If Traefik has closed the kept connection, the request is repeated once on
      * a new one.
      */
-    TraefikHttpClient.Answer fetch(String path) throws IOException {
+    TraefikHttpClient.Response fetch(String path) throws IOException {
         HttpExchange kept = exchange;
         if (kept != null) {
             try {
-                return ask(kept, path);
+                return get(kept, path);
             } catch (TraefikHttpClient.StatusException | SocketTimeoutException failed) {
                 throw failed;
             } catch (IOException closed) {
-                return ask(connect(), path);
+                return get(connect(), path);
             }
         }
-        return ask(connect(), path);
+        return get(connect(), path);
     }
 
-    private TraefikHttpClient.Answer ask(HttpExchange open, String path) throws IOException {
+    private TraefikHttpClient.Response get(HttpExchange open, String path) throws IOException {
         exchange = open;
         try {
             // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
@@ -109,8 +109,8 @@ final class ApiConnection implements AutoCloseable {
                     "gzip",
                     "Connection",
                     "keep-alive");
-            int status = open.ask(HttpMethod.GET, path, headers, new byte[0]);
-            return TraefikHttpClient.answer(status, () -> open, open::header, TraefikHttpClient.Answer.NONE);
+            int status = open.send(HttpMethod.GET, path, headers, new byte[0]);
+            return TraefikHttpClient.response(status, () -> open, open::header, TraefikHttpClient.Response.NONE);
         } catch (IOException | RuntimeException failed) {
             close();
             throw failed;

@@ -29,7 +29,7 @@ public final class ApiHealth {
     private static final int REPORTED_AT = 3;
 
     private final EventSink events;
-    private final BooleanSupplier responsesLate;
+    private final BooleanSupplier answersLate;
     private final TrackedFault downReport;
     private volatile Optional<String> lastFault = Optional.empty();
     private volatile Optional<String> silence = Optional.empty();
@@ -42,8 +42,8 @@ public final class ApiHealth {
         this(events, () -> false);
     }
 
-    ApiHealth(EventSink events, BooleanSupplier responsesLate) {
-        this.responsesLate = responsesLate;
+    ApiHealth(EventSink events, BooleanSupplier answersLate) {
+        this.answersLate = answersLate;
         this.events = events;
         this.downReport = new TrackedFault(events);
     }
@@ -68,7 +68,7 @@ public final class ApiHealth {
      * setting.
      */
     boolean isSlow() {
-        return responsesLate.getAsBoolean();
+        return answersLate.getAsBoolean();
     }
 
     /** Returns true if the last poll got no response at all. */

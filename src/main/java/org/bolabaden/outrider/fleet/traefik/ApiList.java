@@ -14,7 +14,7 @@ import java.util.Map;
 final class ApiList {
     private final String path;
     private final String search;
-    private List<TraefikHttpClient.Answer> pages = List.of();
+    private List<TraefikHttpClient.Response> pages = List.of();
     private Map<String, JsonNode> byText = Map.of();
     private List<JsonNode> entries = List.of();
 
@@ -30,7 +30,7 @@ final class ApiList {
      * @throws IOException when a page cannot be read; the message says why
      */
     List<JsonNode> read(TraefikApi api) throws IOException {
-        List<TraefikHttpClient.Answer> now = api.pages(path, search, pages);
+        List<TraefikHttpClient.Response> now = api.pages(path, search, pages);
         if (!now.equals(pages)) {
             Map<String, JsonNode> parsed = HashMap.newHashMap(byText.size());
             List<JsonNode> all = new ArrayList<>();

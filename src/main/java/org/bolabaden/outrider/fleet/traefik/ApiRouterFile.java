@@ -49,8 +49,8 @@ record ApiRouterFile(
     static final int API_OFF = 418;
 
     /**
-     * The status with which the API's router refuses a client on another machine. Auth middlewares and address lists do not use
-     * it.
+     * The status with which the API's router refuses a client on another machine. Auth middlewares and address lists do
+     * not use it.
      */
     static final int NOT_LOCAL = 412;
 

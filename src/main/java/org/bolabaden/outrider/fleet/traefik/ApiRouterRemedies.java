@@ -29,7 +29,7 @@ final class ApiRouterRemedies {
                 .flatMap(entryPoint -> entryPoint.middlewares().stream())
                 .distinct()
                 .toList();
-        List<String> names = known.isEmpty() ? unlistedGuards(files) : known;
+        List<String> names = known.isEmpty() ? unlistedAccessMiddlewares(files) : known;
         String which = names.isEmpty()
                 ? "a middleware of the entry point (http.middlewares in Traefik's settings)"
                 : "the entry point's middleware " + String.join(" or ", names)
@@ -39,7 +39,7 @@ final class ApiRouterRemedies {
                 + " entry point of its own (api.insecure: true, and entryPoints.traefik.address: 127.0.0.1:8080)";
     }
 
-    private static List<String> unlistedGuards(TraefikConfig files) {
+    private static List<String> unlistedAccessMiddlewares(TraefikConfig files) {
         TraefikConfig.Routing http = files.http();
         Set<String> listed = Stream.of(
                         http.routers().values().stream().map(Router::middlewares),
@@ -53,7 +53,7 @@ final class ApiRouterRemedies {
         return http.middlewares().keySet().stream()
                 .filter(name -> !listed.contains(name))
                 .filter(name -> RouterChainResolver.flatten(Protocol.HTTP, http.middlewares(), List.of(name)).stream()
-                        .anyMatch(Middleware::guards))
+                        .anyMatch(Middleware::controlsAccess))
                 .toList();
     }
 }

@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.files.FileContent;
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
 public final class DynamicConfigFileReader {
     /** Traefik descends into subdirectories without a limit, but no real directory of configurations is deeper. */
-    public static final int DEEPEST = 8;
+    public static final int MAX_DEPTH = 8;
 
     private static final Set<String> OWN_FILES = Stream.concat(
                     Stream.of(CertificatePaths.TRAEFIK_FILE),
@@ -87,7 +87,7 @@ public final class DynamicConfigFileReader {
     }
 
     /** The files that built-in templates write for Traefik. */
-    static List<Path> rendered(List<Template> templates) {
+    static List<Path> outputs(List<Template> templates) {
         return templates.stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK)
                 .filter(template -> template.isBuiltinOrCopy())
@@ -107,7 +107,7 @@ public final class DynamicConfigFileReader {
      *     lead to no file
      */
     static List<Path> ofOthers(List<Template> templates, Consumer<Path> deciding) {
-        List<Path> ours = rendered(templates);
+        List<Path> ours = outputs(templates);
         return ours.stream()
                 .map(Path::getParent)
                 .distinct()
@@ -153,7 +153,7 @@ public final class DynamicConfigFileReader {
         for (Path entry : entries) {
             if (isProvided(entry) && Files.isRegularFile(entry)) {
                 found.add(entry);
-            } else if (depth < DEEPEST && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+            } else if (depth < MAX_DEPTH && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                 files(entry, depth + 1, deciding).forEach(found::add);
             } else if (isProvided(entry)) {
                 deciding.accept(entry);

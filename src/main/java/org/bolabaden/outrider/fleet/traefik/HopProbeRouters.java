@@ -16,7 +16,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * {@code :hop:proof} matches, Traefik closes the connection, which means yes; a TLS response means no. No name leads to
  * an application: {@code :hop:listener} forwards to HAProxy, which takes the ClientHello for a bad request.
  *
- * <p>They are TCP routers, because an auth middleware or an address list at the entry point would answer before any HTTP router.
+ * <p>They are TCP routers, because an auth middleware or an address list at the entry point would answer before any
+ * HTTP router.
  *
  * @param entryPoints the entry points for clients
  * @param nodes the addresses of all nodes
@@ -52,7 +53,7 @@ public record HopProbeRouters(List<String> entryPoints, List<String> nodes, Opti
 
     /** Returns true if Outrider writes files for a Traefik, so that the hop routers can be written beside them. */
     public static boolean canBeWritten(List<NodeSettings.Template> templates) {
-        return !DynamicConfigFileReader.rendered(templates).isEmpty();
+        return !DynamicConfigFileReader.outputs(templates).isEmpty();
     }
 
     @Override

@@ -30,8 +30,8 @@ final class HttpsEntryPointSearch {
      * Returns a snapshot from Traefik's API if it shows an HTTPS entry point that leaves TLS to its routers. Otherwise
      * returns the given snapshot.
      */
-    TraefikSnapshot complete(TraefikSnapshot known, Configuration now) {
-        NodeSettings settings = now.settings();
+    TraefikSnapshot complete(TraefikSnapshot known, Configuration configured) {
+        NodeSettings settings = configured.settings();
         pending = false;
         if (!HttpsEntryPoint.isUnnamed(settings.traefik())
                 || TraefikApi.address(settings.traefik()).isPresent()
@@ -39,7 +39,7 @@ final class HttpsEntryPointSearch {
             health.clear();
             return known;
         }
-        reader.read(settings, Optional.of(TraefikPoller.edge(now)), false);
+        reader.read(settings, Optional.of(TraefikPoller.edge(configured)), false);
         pending = reader.isPending();
         TraefikSnapshot found = reader.snapshot();
         return found.running()
@@ -59,8 +59,8 @@ final class HttpsEntryPointSearch {
     }
 
     private static boolean hasCertificates(NodeSettings settings) {
-        Stream<Path> ofFleet = DynamicConfigFileReader.rendered(settings.templates()).stream()
-                .map(rendered -> rendered.resolveSibling(CertificatePaths.TRAEFIK_FILE));
+        Stream<Path> ofFleet = DynamicConfigFileReader.outputs(settings.templates()).stream()
+                .map(output -> output.resolveSibling(CertificatePaths.TRAEFIK_FILE));
         return Stream.concat(ofFleet, DynamicConfigFileReader.ofOthers(settings.templates()).stream())
                 .anyMatch(HttpsEntryPointSearch::namesCertificate);
     }

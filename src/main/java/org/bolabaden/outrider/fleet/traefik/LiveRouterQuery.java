@@ -56,9 +56,9 @@ public final class LiveRouterQuery {
 
     /** Reads the routers for the threads that wait in {@link #read}, if there are any. */
     void answer(Optional<TraefikApi> api) {
-        CompletableFuture<Optional<Reading>> asked = pendingRequest.getAndSet(null);
-        if (asked != null) {
-            asked.complete(api.flatMap(this::list));
+        CompletableFuture<Optional<Reading>> pending = pendingRequest.getAndSet(null);
+        if (pending != null) {
+            pending.complete(api.flatMap(this::list));
         }
     }
 

@@ -26,15 +26,15 @@ public enum OutriderOwnedRouterFile {
     }
 
     /** Returns the files that built-in templates render for Traefik. Outrider's own routers lie beside each. */
-    public static List<Path> rendered(List<NodeSettings.Template> templates) {
-        return DynamicConfigFileReader.rendered(templates);
+    public static List<Path> outputs(List<NodeSettings.Template> templates) {
+        return DynamicConfigFileReader.outputs(templates);
     }
 
     public String fileName() {
         return fileName;
     }
 
-    public Path beside(Path rendered) {
-        return rendered.resolveSibling(fileName);
+    public Path beside(Path output) {
+        return output.resolveSibling(fileName);
     }
 }

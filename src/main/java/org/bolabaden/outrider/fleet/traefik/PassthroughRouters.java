@@ -25,12 +25,16 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * servers transport, makes an earlier Traefik drop its whole directory, and a transport without that successor switches
  * the old key off.
  *
- * @param proofs the entry points at which other nodes test their connection to this node, by port
- * @param mark a number by which Traefik's API shows that it has loaded this file
+ * @param probeEntryPoints the entry points at which other nodes test their connection to this node, by port
+ * @param version a number by which Traefik's API shows that it has loaded this file
  * @param oldRules whether Traefik reads rules as Traefik 2 did
  */
 public record PassthroughRouters(
-        List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules)
+        List<Tcp> tcp,
+        List<Misdirected> misdirected,
+        Map<Integer, String> probeEntryPoints,
+        long version,
+        boolean oldRules)
         implements OutriderOwnedRouters {
     /** Begins the name of a router whose connections come back to this node, and so need no lease. */
     public static final String OWN = "own:";
@@ -41,7 +45,7 @@ public record PassthroughRouters(
     private static final String TO = ":passed:to:";
     private static final String BACK = ":passed:back:";
     private static final Pattern RELAY = Pattern.compile("(?:" + TO + "|" + BACK + ")(127[0-9.]+):([0-9]{1,5})");
-    private static final int PROOF_PRIORITY = 1_000_000;
+    private static final int PROBE_PRIORITY = 1_000_000;
 
     /**
      * A TCP router that passes TLS through.
@@ -88,8 +92,8 @@ public record PassthroughRouters(
 
     private static String written(List<NodeSettings.Template> templates) throws IOException {
         StringBuilder text = new StringBuilder();
-        for (Path rendered : DynamicConfigFileReader.rendered(templates)) {
-            Path file = OutriderOwnedRouterFile.PASSED.beside(rendered);
+        for (Path output : DynamicConfigFileReader.outputs(templates)) {
+            Path file = OutriderOwnedRouterFile.PASSED.beside(output);
             if (Files.exists(file)) {
                 text.append(Files.readString(file));
             }
@@ -101,7 +105,7 @@ public record PassthroughRouters(
      * Returns the number that identifies the version of outrider-passed.yaml that Traefik has loaded; empty if it has
      * loaded none.
      */
-    public static OptionalLong mark(TraefikApi api) throws IOException {
+    public static OptionalLong loadedVersion(TraefikApi api) throws IOException {
         return api.entries("tcp/services", api.pages("tcp/services", CLOSED)).stream()
                 .map(service -> service.path("name").asText())
                 .filter(name -> name.matches(CLOSED + "[0-9]{1,18}@file"))
@@ -124,7 +128,7 @@ public record PassthroughRouters(
     }
 
     private boolean hasTcpRouters() {
-        return !tcp.isEmpty() || !proofs.isEmpty();
+        return !tcp.isEmpty() || !probeEntryPoints.isEmpty();
     }
 
     @Override
@@ -136,30 +140,31 @@ public record PassthroughRouters(
     public String text() {
         RouterYamlBuilder file =
                 new RouterYamlBuilder("these connections are passed through to the nodes that have their names.");
-        file.define(ConfigElementKind.TCP_SERVICE, CLOSED + mark, Map.of("loadBalancer", Map.of("servers", List.of())));
-        Stream.concat(tcp.stream(), proofRouters()).forEach(router -> add(router, file));
+        file.define(
+                ConfigElementKind.TCP_SERVICE, CLOSED + version, Map.of("loadBalancer", Map.of("servers", List.of())));
+        Stream.concat(tcp.stream(), probeRouters()).forEach(router -> add(router, file));
         misdirected.forEach(router -> add(router, file));
         return file.text();
     }
 
-    private Stream<Tcp> proofRouters() {
-        return proofs.entrySet().stream()
-                .map(proof -> new Tcp(
-                        "proof:" + proof.getKey(),
+    private Stream<Tcp> probeRouters() {
+        return probeEntryPoints.entrySet().stream()
+                .map(probe -> new Tcp(
+                        "proof:" + probe.getKey(),
                         "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
                                 .formatted(
-                                        entryPointTest(proof.getKey()),
+                                        entryPointTest(probe.getKey()),
                                         HopProbeRouters.SOURCE,
                                         HopProbeRouters.MADE_UP),
-                        PROOF_PRIORITY,
-                        proof.getValue(),
+                        PROBE_PRIORITY,
+                        probe.getValue(),
                         Optional.empty()));
     }
 
     private void add(Tcp router, RouterYamlBuilder file) {
         String service = router.owner()
                 .map(owner -> (router.name().startsWith(OWN) ? BACK : TO) + owner.host() + ":" + owner.port())
-                .orElse(CLOSED + mark);
+                .orElse(CLOSED + version);
         file.add(OutriderOwnedRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
                 .at(List.of(router.entryPoint()))
                 .passingTlsThrough());

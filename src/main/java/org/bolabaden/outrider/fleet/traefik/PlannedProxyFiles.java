@@ -9,38 +9,38 @@ import java.util.Optional;
 /**
  * The small files that a plan wants beside the outputs.
  *
- * @param rendered the files that built-in templates render for Traefik
+ * @param outputs the files that built-in templates render for Traefik
  * @param routers the content of each file; empty if it is to be removed. A file that is not named stays as it is
- * @param authorities empty if no PROXY hop needs them
+ * @param caCopy empty if no PROXY hop needs them
  * @param drain empty to leave that file as it is
  */
 public record PlannedProxyFiles(
-        List<Path> rendered,
+        List<Path> outputs,
         Map<OutriderOwnedRouterFile, Optional<OutriderOwnedRouters>> routers,
-        Optional<Authorities> authorities,
+        Optional<CaCopy> caCopy,
         Optional<DrainFlag> drain) {
 
     /** Leaves all files as they are. */
     public static final PlannedProxyFiles NONE = new PlannedProxyFiles(List.of(), Map.of(), Optional.empty());
 
     /** HAProxy's copy of the certificates in {@code discovery.ca_file}. */
-    public record Authorities(Path file, String pem) {}
+    public record CaCopy(Path file, String pem) {}
 
     /** The file that exists while this node is drained. keepalived follows it, also while Outrider is stopped. */
     public record DrainFlag(Path file, boolean drained) {}
 
     /** Creates the files of a routing decision, which knows no drains. */
     public PlannedProxyFiles(
-            List<Path> rendered,
+            List<Path> outputs,
             Map<OutriderOwnedRouterFile, Optional<OutriderOwnedRouters>> routers,
-            Optional<Authorities> authorities) {
-        this(rendered, routers, authorities, Optional.empty());
+            Optional<CaCopy> caCopy) {
+        this(outputs, routers, caCopy, Optional.empty());
     }
 
     /** Returns these files with the one in the state directory that says whether this node is drained. */
     public PlannedProxyFiles withDrain(Path stateDirectory, boolean drained) {
         return new PlannedProxyFiles(
-                rendered, routers, authorities, Optional.of(new DrainFlag(stateDirectory.resolve("drained"), drained)));
+                outputs, routers, caCopy, Optional.of(new DrainFlag(stateDirectory.resolve("drained"), drained)));
     }
 
     /** Prints the routers, in the order in which their files are written. */

@@ -65,12 +65,12 @@ final class PrometheusTextParser {
     /** Returns the lines of a Prometheus metrics page that begin with one of the given metric names. */
     private static List<String> lines(String text, Set<String> names) {
         List<String> lines = new ArrayList<>();
-        String[] desired = names.toArray(String[]::new);
+        String[] prefixes = names.toArray(String[]::new);
         int line = 0;
         while (line < text.length()) {
             int end = text.indexOf('\n', line);
             int stop = end < 0 ? text.length() : end;
-            for (String name : desired) {
+            for (String name : prefixes) {
                 if (text.startsWith(name, line)) {
                     lines.add(text.substring(line, stop));
                     break;

@@ -10,13 +10,13 @@ public interface RouterWriter {
     /** The writer of a command, which leaves Traefik's directory to the sidecar. */
     RouterWriter NONE = new RouterWriter() {
         @Override
-        public void keep(List<Path> rendered, OutriderOwnedRouters routers) throws IOException {
+        public void keep(List<Path> outputs, OutriderOwnedRouters routers) throws IOException {
             throw new IOException("only the running sidecar, not a CLI command," + " writes "
                     + routers.file().fileName());
         }
 
         @Override
-        public void remove(List<Path> rendered, OutriderOwnedRouterFile file) throws IOException {
+        public void remove(List<Path> outputs, OutriderOwnedRouterFile file) throws IOException {
             throw new IOException("only the running sidecar, not a CLI command," + " removes " + file.fileName());
         }
     };
@@ -26,8 +26,8 @@ public interface RouterWriter {
      *
      * @throws IOException if it cannot be written, or Traefik would refuse it; the file is then as it was
      */
-    void keep(List<Path> rendered, OutriderOwnedRouters routers) throws IOException;
+    void keep(List<Path> outputs, OutriderOwnedRouters routers) throws IOException;
 
     /** Removes the file from beside each output, where it exists. */
-    void remove(List<Path> rendered, OutriderOwnedRouterFile file) throws IOException;
+    void remove(List<Path> outputs, OutriderOwnedRouterFile file) throws IOException;
 }

@@ -44,7 +44,7 @@ public final class TraefikApi {
      * The last response of Traefik's overview API, raw and parsed. It is fetched every second, and parsed only if it
      * has changed.
      */
-    private record Overview(TraefikHttpClient.Answer response, JsonNode counts) {}
+    private record Overview(TraefikHttpClient.Response response, JsonNode counts) {}
 
     TraefikApi(URI base, Optional<ApiConnection> own) {
         this(base, own, Map.of());
@@ -117,8 +117,8 @@ public final class TraefikApi {
      */
     public JsonNode overview() throws IOException {
         Overview last = overview;
-        TraefikHttpClient.Answer response =
-                fetch("overview", last == null ? TraefikHttpClient.Answer.NONE : last.response());
+        TraefikHttpClient.Response response =
+                fetch("overview", last == null ? TraefikHttpClient.Response.NONE : last.response());
         Overview now = last != null && last.response().equals(response)
                 ? last
                 : new Overview(response, json("overview", response.text()));
@@ -171,19 +171,19 @@ public final class TraefikApi {
     }
 
     /** Returns the unparsed pages of a list, with the entries whose name or rule contains the search word. */
-    List<TraefikHttpClient.Answer> pages(String path, String search) throws IOException {
+    List<TraefikHttpClient.Response> pages(String path, String search) throws IOException {
         return pages(path, search, List.of());
     }
 
     /** Returns the pages of a list that was read before. An unchanged page takes no new memory. */
-    List<TraefikHttpClient.Answer> pages(String path, String search, List<TraefikHttpClient.Answer> last)
+    List<TraefikHttpClient.Response> pages(String path, String search, List<TraefikHttpClient.Response> last)
             throws IOException {
-        List<TraefikHttpClient.Answer> all = new ArrayList<>();
+        List<TraefikHttpClient.Response> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
         while (all.size() < MAX_PAGES) {
-            TraefikHttpClient.Answer known =
-                    all.size() < last.size() ? last.get(all.size()) : TraefikHttpClient.Answer.NONE;
+            TraefikHttpClient.Response known =
+                    all.size() < last.size() ? last.get(all.size()) : TraefikHttpClient.Response.NONE;
             all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter, known));
             int next = all.getLast()
                     .nextPage()
@@ -199,7 +199,7 @@ public final class TraefikApi {
         throw new IOException(base + "/api/" + path + " has more than " + MAX_PAGES + " pages");
     }
 
-    List<JsonNode> entries(String path, List<TraefikHttpClient.Answer> pages) throws IOException {
+    List<JsonNode> entries(String path, List<TraefikHttpClient.Response> pages) throws IOException {
         List<JsonNode> all = new ArrayList<>();
         for (String entry : entryTexts(path, pages)) {
             all.add(json(path, entry));
@@ -208,9 +208,9 @@ public final class TraefikApi {
     }
 
     /** Returns the unparsed entries of a list's pages. */
-    List<String> entryTexts(String path, List<TraefikHttpClient.Answer> pages) throws IOException {
+    List<String> entryTexts(String path, List<TraefikHttpClient.Response> pages) throws IOException {
         List<String> all = new ArrayList<>();
-        for (TraefikHttpClient.Answer page : pages) {
+        for (TraefikHttpClient.Response page : pages) {
             try {
                 all.addAll(JsonTrees.elementTexts(page.text())
                         .orElseThrow(() -> new IOException(base + "/api/" + path + " does not return a list")));
@@ -225,11 +225,11 @@ public final class TraefikApi {
         return json(path, fetch(path).text());
     }
 
-    private TraefikHttpClient.Answer fetch(String path) throws IOException {
-        return fetch(path, TraefikHttpClient.Answer.NONE);
+    private TraefikHttpClient.Response fetch(String path) throws IOException {
+        return fetch(path, TraefikHttpClient.Response.NONE);
     }
 
-    private TraefikHttpClient.Answer fetch(String path, TraefikHttpClient.Answer last) throws IOException {
+    private TraefikHttpClient.Response fetch(String path, TraefikHttpClient.Response last) throws IOException {
         return own.isPresent()
                 ? own.get().fetch("/api/" + path)
                 : TraefikHttpClient.json(URI.create(base + "/api/" + path), headers, last);

@@ -130,7 +130,7 @@ public final class TraefikApiListReader {
         // dropped.
         whole = Optional.empty();
         if (overview.at("/http/routers/total").asInt() <= FEW
-                || DynamicConfigFileReader.rendered(templates).isEmpty()) {
+                || DynamicConfigFileReader.outputs(templates).isEmpty()) {
             searches = Optional.of(Set.of(""));
             List<JsonNode> routers = list(api, ROUTERS, "");
             List<JsonNode> services = list(api, SERVICES, "");
@@ -192,7 +192,7 @@ public final class TraefikApiListReader {
         Set<String> providers = new TreeSet<>();
         overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
         return providers.equals(Set.of("docker", TraefikApi.FILE))
-                && !DynamicConfigFileReader.rendered(templates).isEmpty()
+                && !DynamicConfigFileReader.outputs(templates).isEmpty()
                 && !hasEditedFiles(templates);
     }
 

@@ -25,7 +25,7 @@ final class TraefikApiLocator {
     // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
 
-    private final TraefikApiRouterClient own;
+    private final TraefikApiRouterClient routerClient;
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
     private Map<String, String> sentKey = Map.of();
@@ -60,7 +60,7 @@ final class TraefikApiLocator {
     }
 
     TraefikApiLocator(RouterWriter writer) {
-        this.own = new TraefikApiRouterClient(writer);
+        this.routerClient = new TraefikApiRouterClient(writer);
     }
 
     /** The address that the settings give for the API. */
@@ -75,7 +75,7 @@ final class TraefikApiLocator {
 
     /** Returns true if Traefik runs, and may load Outrider's own router in a moment. */
     boolean isPending() {
-        return triedOwn && own.isPending();
+        return triedOwn && routerClient.isPending();
     }
 
     /**
@@ -101,7 +101,7 @@ final class TraefikApiLocator {
         // cannot.
         boolean silent = !named.isEmpty() || answering.isPresent();
         boolean timedOut = false;
-        for (TraefikApi api : places(named, guess, key)) {
+        for (TraefikApi api : candidates(named, guess, key)) {
             try {
                 return readAt(api, reading);
             } catch (IOException failed) {
@@ -110,14 +110,14 @@ final class TraefikApiLocator {
                 timedOut |= failed instanceof SocketTimeoutException;
             }
         }
-        Optional<Path> rendered =
-                DynamicConfigFileReader.rendered(settings.templates()).stream().findFirst();
-        if (guess && rendered.isPresent()) {
+        Optional<Path> output =
+                DynamicConfigFileReader.outputs(settings.templates()).stream().findFirst();
+        if (guess && output.isPresent()) {
             triedOwn = true;
             try {
                 return readAt(
-                        own.find(
-                                rendered.get(),
+                        routerClient.find(
+                                output.get(),
                                 settings.traefik(),
                                 ApiAddresses.of(edge.orElseThrow(), LocalInterfaceAddresses.read()),
                                 refused),
@@ -133,14 +133,14 @@ final class TraefikApiLocator {
 
     /** Keeps Outrider's own router, if it has written one, to the entry points at which it does no harm. */
     void confine(NodeSettings settings, TraefikConfig running) throws IOException {
-        for (Path rendered : DynamicConfigFileReader.rendered(settings.templates()).stream()
+        for (Path output : DynamicConfigFileReader.outputs(settings.templates()).stream()
                 .limit(1)
                 .toList()) {
-            own.confine(rendered, settings.traefik(), running);
+            routerClient.confine(output, settings.traefik(), running);
         }
     }
 
-    private List<TraefikApi> places(List<URI> named, boolean guess, Map<String, String> key) {
+    private List<TraefikApi> candidates(List<URI> named, boolean guess, Map<String, String> key) {
         List<URI> addresses =
                 guess ? Stream.concat(named.stream(), Stream.of(USUAL)).toList() : named;
         if (!addresses.equals(searched) || !key.equals(sentKey)) {
@@ -149,14 +149,14 @@ final class TraefikApiLocator {
             answering.ifPresent(TraefikApi::disconnect);
             answering = Optional.empty();
         }
-        Map<URI, TraefikApi> places = new LinkedHashMap<>();
+        Map<URI, TraefikApi> candidates = new LinkedHashMap<>();
         Stream.concat(
                         answering.stream(),
                         addresses.stream()
                                 .map(address ->
                                         TraefikApi.at(address).sending(named.contains(address) ? key : Map.of())))
-                .forEach(api -> places.putIfAbsent(api.base(), api));
-        return List.copyOf(places.values());
+                .forEach(api -> candidates.putIfAbsent(api.base(), api));
+        return List.copyOf(candidates.values());
     }
 
     private <T> T readAt(TraefikApi api, Reading<T> reading) throws IOException {

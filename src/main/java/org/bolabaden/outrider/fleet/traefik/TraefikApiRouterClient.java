@@ -18,7 +18,8 @@ import org.bolabaden.outrider.support.tls.TrustAllManager;
 
 /** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
 final class TraefikApiRouterClient {
-    // The pause after a refused request. An auth server or a ban list counts refusals, so they are not repeated every second.
+    // The pause after a refused request. An auth server or a ban list counts refusals, so they are not repeated every
+    // second.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
 
     // After this many polls with an aborted TLS handshake, the file with Outrider's API router is written anyway. A
@@ -27,7 +28,7 @@ final class TraefikApiRouterClient {
 
     private final ApiRouterCredentials credentials = ApiRouterCredentials.random();
     private final ApiEntryPointSelector entryPoints;
-    private final TraefikApiRouterInstaller router;
+    private final TraefikApiRouterInstaller installer;
     private final Duration afterRefusal;
     private Optional<SSLSocketFactory> tls = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
@@ -41,7 +42,7 @@ final class TraefikApiRouterClient {
 
     TraefikApiRouterClient(RouterWriter writer, Duration timeout, Duration afterRefusal) {
         this.entryPoints = new ApiEntryPointSelector(timeout);
-        this.router = new TraefikApiRouterInstaller(credentials, entryPoints, writer);
+        this.installer = new TraefikApiRouterInstaller(credentials, entryPoints, writer);
         this.afterRefusal = afterRefusal;
     }
 
@@ -51,22 +52,22 @@ final class TraefikApiRouterClient {
     }
 
     /** Keeps the router to the entry points at which it does no harm in this configuration. */
-    void confine(Path rendered, NodeSettings.Traefik traefik, TraefikConfig running) throws IOException {
-        router.confine(rendered, traefik, running);
+    void confine(Path output, NodeSettings.Traefik traefik, TraefikConfig running) throws IOException {
+        installer.confine(output, traefik, running);
     }
 
     /**
      * Tries each entry point, and writes the router if Traefik runs without it. Where a middleware refuses, it tries
      * other source addresses too.
      *
-     * @param rendered the file beside which the router is written
+     * @param output the file beside which the router is written
      * @param refused explains the status with which an entry point's middleware answered
      * @throws IOException if no address leads to the API; the message says why
      */
-    TraefikApi find(Path rendered, NodeSettings.Traefik traefik, ApiAddresses candidates, IntFunction<String> refused)
+    TraefikApi find(Path output, NodeSettings.Traefik traefik, ApiAddresses candidates, IntFunction<String> refused)
             throws IOException {
-        if (TraefikApiRouterInstaller.exists(rendered)) {
-            router.keep(rendered, traefik, candidates.addresses());
+        if (TraefikApiRouterInstaller.exists(output)) {
+            installer.keep(output, traefik, candidates.addresses());
         }
         Duration pause =
                 isPending() ? Collections.min(List.of(afterRefusal, TraefikApiRouterInstaller.TIMEOUT)) : afterRefusal;
@@ -86,20 +87,20 @@ final class TraefikApiRouterClient {
             }
             if (found.isPresent()) {
                 entryPoints.answered();
-                router.unlogged(found.get().logsInternals());
-                router.keep(rendered, traefik, candidates.addresses());
+                installer.unlogged(found.get().logsInternals());
+                installer.keep(output, traefik, candidates.addresses());
                 return found.get();
             }
         }
         // Remove the setting that keeps the router out of the access log. Traefik may come back as an earlier release
         // that does not know it.
-        router.unlogged(false);
+        installer.unlogged(false);
         IOException failure = judge(failures, candidates, refused);
         unfinishedHandshakes = failures.getFirst() instanceof ConnectException ? 0 : unfinishedHandshakes + 1;
         // Write the router file only once Traefik runs. A Traefik that finds an unreadable file at its start never
         // starts its file provider.
         if (!TraefikApi.isSilence(failure) || unfinishedHandshakes > STARTING_POLLS) {
-            router.keep(rendered, traefik, candidates.addresses());
+            installer.keep(output, traefik, candidates.addresses());
         }
         throw failure;
     }

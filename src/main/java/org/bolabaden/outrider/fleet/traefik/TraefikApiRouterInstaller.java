@@ -43,36 +43,36 @@ final class TraefikApiRouterInstaller {
      *
      * @param addresses this machine's addresses
      */
-    void keep(Path rendered, NodeSettings.Traefik traefik, List<InetAddress> addresses) throws IOException {
-        Path file = OutriderOwnedRouterFile.API.beside(rendered);
+    void keep(Path output, NodeSettings.Traefik traefik, List<InetAddress> addresses) throws IOException {
+        Path file = OutriderOwnedRouterFile.API.beside(output);
         if (last.isEmpty() && Files.isReadable(file)) {
             entryPoints.resume(
                     ApiRouterFile.entryPointsIn(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         }
         sources = addresses;
-        writeIfChanged(rendered, traefik);
+        writeIfChanged(output, traefik);
     }
 
     /**
      * Takes the router off the entry points that Traefik lacks, or at which it does harm. Writes no file where there is
      * none.
      */
-    void confine(Path rendered, NodeSettings.Traefik traefik, TraefikConfig running) throws IOException {
-        if (exists(rendered)) {
+    void confine(Path output, NodeSettings.Traefik traefik, TraefikConfig running) throws IOException {
+        if (exists(output)) {
             entryPoints.confine(traefik, running);
-            writeIfChanged(rendered, traefik);
+            writeIfChanged(output, traefik);
         }
     }
 
-    private void writeIfChanged(Path rendered, NodeSettings.Traefik traefik) throws IOException {
-        Path file = OutriderOwnedRouterFile.API.beside(rendered);
+    private void writeIfChanged(Path output, NodeSettings.Traefik traefik) throws IOException {
+        Path file = OutriderOwnedRouterFile.API.beside(output);
         Written next = new Written(
                 file,
                 new ApiRouterFile(
                         credentials, sources, entryPoints.names(traefik), entryPoints.needsDefaults(), unlogged));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             try {
-                writer.keep(List.of(rendered), next.routers());
+                writer.keep(List.of(output), next.routers());
             } catch (IOException refused) {
                 throw new IOException(ApiHealth.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
             }
@@ -81,12 +81,12 @@ final class TraefikApiRouterInstaller {
     }
 
     /** Sets whether the file keeps the router out of Traefik's access log, from the next {@link #keep} on. */
-    void unlogged(boolean desired) {
-        unlogged = desired;
+    void unlogged(boolean next) {
+        unlogged = next;
     }
 
     /** Returns true if this or an earlier process has written the file. */
-    static boolean exists(Path rendered) {
-        return Files.exists(OutriderOwnedRouterFile.API.beside(rendered));
+    static boolean exists(Path output) {
+        return Files.exists(OutriderOwnedRouterFile.API.beside(output));
     }
 }

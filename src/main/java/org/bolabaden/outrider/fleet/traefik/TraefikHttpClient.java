@@ -23,10 +23,10 @@ import org.bolabaden.outrider.support.tls.SystemTrustManager;
 /** Fetches Traefik's metrics and the responses of its API, at most 32 MiB at once and within some seconds. */
 final class TraefikHttpClient {
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final Duration WHOLE = Duration.ofSeconds(5);
+    private static final Duration BODY_TIMEOUT = Duration.ofSeconds(5);
     // The largest response holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
-    private static final int MAX = 32 << 20;
+    private static final int MAX_RESPONSE = 32 << 20;
 
     // Traefik sends its metrics in pieces of 4 KiB while it prints them, and each would wake the reader.
     private static final Duration PRINTS_METRICS = Duration.ofMillis(5);
@@ -41,8 +41,8 @@ final class TraefikHttpClient {
      * @param packed true if the body is compressed; two bodies are compared without unpacking them
      * @param nextPage the number of the next page, as the API names it; empty if it names none
      */
-    record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
-        static final Answer NONE = new Answer(ByteBuffer.allocate(0), false, Optional.empty());
+    record Response(ByteBuffer body, boolean packed, Optional<String> nextPage) {
+        static final Response NONE = new Response(ByteBuffer.allocate(0), false, Optional.empty());
 
         /** Returns the collector for the next response to the same request. Each body wraps a whole array. */
         @SuppressWarnings("ByteBufferBackingArray")
@@ -73,7 +73,7 @@ final class TraefikHttpClient {
      *
      * @throws IOException when the page cannot be read; the message says why
      */
-    static Answer metrics(URI url, Set<String> names, Answer last) throws IOException {
+    static Response metrics(URI url, Set<String> names, Response last) throws IOException {
         return exchange(url, "text/plain;version=0.0.4", Map.of(), connection -> {
             requireOk(connection.getResponseCode());
             LockSupport.parkNanos(PRINTS_METRICS.toNanos());
@@ -82,29 +82,29 @@ final class TraefikHttpClient {
             try (OutputStream lines = new MetricLineFilter(names, page)) {
                 copy("gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(body) : body, lines);
             }
-            return new Answer(ByteBuffer.wrap(page.bytes()), false, Optional.empty());
+            return new Response(ByteBuffer.wrap(page.bytes()), false, Optional.empty());
         });
     }
 
     /** Fetches a response of the API. If its body is that of the last response, the two share their bytes. */
-    static Answer json(URI url, Map<String, String> headers, Answer last) throws IOException {
+    static Response json(URI url, Map<String, String> headers, Response last) throws IOException {
         return exchange(
                 url,
                 "application/json",
                 headers,
-                connection -> answer(
+                connection -> response(
                         connection.getResponseCode(),
                         connection::getInputStream,
                         name -> Optional.ofNullable(connection.getHeaderField(name)),
                         last));
     }
 
-    private interface AnswerReader {
-        Answer read(HttpURLConnection connection) throws IOException;
+    private interface ResponseReader {
+        Response read(HttpURLConnection connection) throws IOException;
     }
 
     /** The JDK keeps the connection for the next request. */
-    private static Answer exchange(URI url, String accept, Map<String, String> headers, AnswerReader reader)
+    private static Response exchange(URI url, String accept, Map<String, String> headers, ResponseReader reader)
             throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
@@ -116,7 +116,7 @@ final class TraefikHttpClient {
         headers.forEach(connection::setRequestProperty);
         connection.setRequestProperty("Accept", accept);
         try {
-            Answer response = reader.read(connection);
+            Response response = reader.read(connection);
             connection.getInputStream().close();
             return response;
         } catch (IOException | RuntimeException failed) {
@@ -146,10 +146,10 @@ final class TraefikHttpClient {
     }
 
     /** Reads a body to its end, and leaves it open. */
-    static Answer answer(int status, Body body, Function<String, Optional<String>> header, Answer last)
+    static Response response(int status, Body body, Function<String, Optional<String>> header, Response last)
             throws IOException {
         requireOk(status);
-        return new Answer(
+        return new Response(
                 ByteBuffer.wrap(read(body.open(), last)),
                 header.apply("Content-Encoding").equals(Optional.of("gzip")),
                 header.apply("X-Next-Page"));
@@ -161,20 +161,20 @@ final class TraefikHttpClient {
         }
     }
 
-    private static byte[] read(InputStream in, Answer last) throws IOException {
+    private static byte[] read(InputStream in, Response last) throws IOException {
         CopyOnChangeOutputStream page = last.next();
         copy(in, page);
         return page.bytes();
     }
 
     private static void copy(InputStream in, OutputStream out) throws IOException {
-        Deadline deadline = Deadline.after(WHOLE);
+        Deadline deadline = Deadline.after(BODY_TIMEOUT);
         byte[] piece = new byte[PIECE];
         int size = 0;
         for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
             size += read;
-            if (size > MAX) {
-                throw new IOException("the answer is larger than " + MAX + " bytes");
+            if (size > MAX_RESPONSE) {
+                throw new IOException("the answer is larger than " + MAX_RESPONSE + " bytes");
             }
             if (deadline.hasPassed()) {
                 throw new IOException("the response timed out");

@@ -52,7 +52,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private static final Duration REFRESH_TIMEOUT = Duration.ofMillis(500);
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
-    private static final Duration MAX_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(2);
 
     private final Supplier<Optional<URI>> url;
     private final Supplier<Set<ServiceName>> services;
@@ -66,7 +66,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     private boolean readSinceTaken;
 
     private int failures;
-    private TraefikHttpClient.Answer lastPage = TraefikHttpClient.Answer.NONE;
+    private TraefikHttpClient.Response lastPage = TraefikHttpClient.Response.NONE;
     private @Nullable TraefikServiceCounters parsed;
     private final KeyedMemoizer<String, Optional<PrometheusTextParser.Sample>> lines = new KeyedMemoizer<>();
     private volatile CountDownLatch nextReading = new CountDownLatch(1);
@@ -98,10 +98,10 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         this.events = events;
         this.worker = new PeriodicWorker(
                 "traefik-metrics",
-                MAX_TURN,
+                MAX_ITERATION,
                 INTERVAL,
                 STOP_TIMEOUT,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.warn("internal_fault").reason("Traefik's metrics: " + bug)));
     }
 
@@ -111,11 +111,11 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     }
 
     /** Reads once, and returns the pause before the next reading. */
-    Duration turn() {
+    Duration iterate() {
         long began = System.nanoTime();
         Optional<Map<String, ResponseCounts>> before = responses();
         try {
-            look();
+            poll();
         } catch (RuntimeException | Error bug) {
             failed(bug.toString());
         }
@@ -155,7 +155,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
     }
 
     /** Reads Traefik's metrics once, if a URL is set. */
-    void look() {
+    void poll() {
         Optional<URI> from = url.get();
         if (from.isEmpty()) {
             keep(null);
@@ -163,7 +163,7 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
             return;
         }
         try {
-            TraefikHttpClient.Answer page =
+            TraefikHttpClient.Response page =
                     TraefikHttpClient.metrics(from.get(), TraefikServiceCounters.RELEVANT, lastPage);
             if (parsed == null || !page.equals(lastPage)) {
                 parsed = read(page.text());
@@ -279,7 +279,9 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
             return from.isPresent()
                     && IdleHttpsServiceDetector.areNone(
                             TraefikHttpClient.metrics(
-                                            from.get(), IdleHttpsServiceDetector.METRICS, TraefikHttpClient.Answer.NONE)
+                                            from.get(),
+                                            IdleHttpsServiceDetector.METRICS,
+                                            TraefikHttpClient.Response.NONE)
                                     .text(),
                             traefikServices);
         } catch (IOException silent) {

@@ -38,9 +38,9 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 public final class TraefikPoller implements Stage {
     private static final Duration SLOW = Duration.ofSeconds(5);
-    private static final Duration PACE = Duration.ofSeconds(1);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-    private static final Duration BETWEEN_QUICK_LOOKS = Duration.ofMillis(50);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_POLLS = Duration.ofMillis(500);
+    private static final Duration BETWEEN_QUICK_POLLS = Duration.ofMillis(50);
     // The time that Traefik gets to follow an event of Docker's, with the installer's providersThrottleDuration.
     private static final Duration FOLLOWS_DOCKER = Duration.ofSeconds(1);
     // A busy Traefik, or one with a long providersThrottleDuration, follows later.
@@ -51,13 +51,13 @@ public final class TraefikPoller implements Stage {
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(2);
     // After this long, one poll counts as stuck. A poll reads several lists of several pages, and each page has its own
     // deadline.
-    private static final Duration MAX_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(2);
     // While a poll takes longer than this, what was read earlier is no evidence.
     private static final Duration OVERDUE = Duration.ofSeconds(6);
 
-    private final Supplier<Configuration> files;
-    private final Planning planner;
-    private final Discovering discovery;
+    private final Supplier<Configuration> configuration;
+    private final PlannerListener planner;
+    private final DiscoveryListener discovery;
     private final TraefikProbeRateLimiter rateLimiter;
     private final ApiHealth health;
     private final TraefikSnapshotReader reader;
@@ -69,13 +69,13 @@ public final class TraefikPoller implements Stage {
     private volatile Deadline changeExpected = Deadline.now();
     private volatile Optional<Deadline> responseDue = Optional.empty();
     private Optional<Configuration> readBy = Optional.empty();
-    private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(PACE));
+    private Deadline nextRead = Deadline.after(BETWEEN_READS.minus(INTERVAL));
     private Deadline settled = Deadline.after(FOLLOWS_AT_LAST);
     private Deadline nextPaced = Deadline.now();
-    private Deadline nextTurn = Deadline.now();
+    private Deadline nextPoll = Deadline.now();
 
     /** The router planner's listener. It is called after every reading, whether or not the API answered. */
-    public interface Planning {
+    public interface PlannerListener {
         /**
          * Takes the latest snapshot of Traefik.
          *
@@ -85,7 +85,7 @@ public final class TraefikPoller implements Stage {
     }
 
     /** Discovery's listener. It is called after every successful reading while discovery is on. */
-    public interface Discovering {
+    public interface DiscoveryListener {
         /**
          * Takes what the API shows, with the TLS options of the user's files and without Outrider's own routers.
          *
@@ -96,11 +96,11 @@ public final class TraefikPoller implements Stage {
                 TraefikConfig traefik,
                 Optional<TraefikVersion> version,
                 URI edge,
-                Configuration now,
+                Configuration configured,
                 BooleanSupplier tlsChallenge);
 
         /** May ask the API for more. It is called every second while the API answers. */
-        default void ask(TraefikApi api) {}
+        default void onPoll(TraefikApi api) {}
 
         /** Returns true while each event of Docker's leads to {@link TraefikPoller#expectChange}. */
         default boolean hearsDocker() {
@@ -111,19 +111,19 @@ public final class TraefikPoller implements Stage {
     /**
      * Creates a poller that reads nothing until it is started.
      *
-     * @param files supplies Outrider's present configuration
+     * @param configured supplies Outrider's present configuration
      * @param writer takes Outrider's own router to the API
      * @param rateLimiter the rate limiter of this node's Traefik
      */
     public TraefikPoller(
-            Supplier<Configuration> files,
+            Supplier<Configuration> configured,
             RouterWriter writer,
-            Planning planner,
-            Discovering discovery,
+            PlannerListener planner,
+            DiscoveryListener discovery,
             TraefikProbeRateLimiter rateLimiter,
             EventSink events) {
         this.rateLimiter = rateLimiter;
-        this.files = files;
+        this.configuration = configured;
         this.health = new ApiHealth(events, rateLimiter::answersLate);
         this.reader = new TraefikSnapshotReader(health, writer);
         this.httpsSearch = new HttpsEntryPointSearch(writer);
@@ -131,11 +131,11 @@ public final class TraefikPoller implements Stage {
         this.discovery = discovery;
         this.worker = new PeriodicWorker(
                 "traefik-poller",
-                MAX_TURN,
-                PACE,
+                MAX_ITERATION,
+                INTERVAL,
                 Duration.ZERO,
-                this::turnAndAnswer,
-                bug -> events.emit((discovers(files.get().settings())
+                this::iterate,
+                bug -> events.emit((discovers(configured.get().settings())
                                 ? Event.error("discovery_fault")
                                 : Event.warn("traefik_api_failed"))
                         .reason(bug.toString())));
@@ -171,7 +171,7 @@ public final class TraefikPoller implements Stage {
     /** Returns false from the first poll that fails or hangs, long before Traefik counts as down. */
     public boolean answersNow() {
         return health.lastFault().isEmpty()
-                && rateLimiter.speed() != TraefikResponsiveness.STALLED
+                && rateLimiter.responsiveness() != TraefikResponsiveness.STALLED
                 && responseDue.filter(Deadline::hasPassed).isEmpty();
     }
 
@@ -203,27 +203,27 @@ public final class TraefikPoller implements Stage {
         worker.wake();
     }
 
-    private Duration turnAndAnswer() {
+    private Duration iterate() {
         // Other threads wake this one for their readings, which brings no poll before it is due.
-        boolean polls = nextTurn.hasPassed();
+        boolean polls = nextPoll.hasPassed();
         responseDue = Optional.of(Deadline.after(OVERDUE));
-        Duration pause = polls ? turn() : Duration.ZERO;
+        Duration pause = polls ? poll() : Duration.ZERO;
         allRouters.answer(reader.api());
         loadedServices.answer(reader.api());
         responseDue = Optional.empty();
-        Duration turn = rateLimiter.spend(TraefikProbeRateLimiter.Cost.LIGHT);
+        Duration delay = rateLimiter.spend(TraefikProbeRateLimiter.Cost.LIGHT);
         // A Traefik that has stopped answering is polled without a pause, so that it is soon found dead.
         if (polls && !health.isUnanswered()) {
-            nextTurn = Deadline.after(turn);
+            nextPoll = Deadline.after(delay);
         }
-        return Collections.max(List.of(pause, nextTurn.remaining()));
+        return Collections.max(List.of(pause, nextPoll.remaining()));
     }
 
-    private Duration turn() {
-        Configuration now = files.get();
-        NodeSettings settings = now.settings();
+    private Duration poll() {
+        Configuration configured = configuration.get();
+        NodeSettings settings = configured.settings();
         if (discovers(settings)) {
-            return fastTurn(now);
+            return pollForDiscovery(configured);
         }
         if (writesForTraefik(settings)) {
             reader.read(
@@ -233,47 +233,47 @@ public final class TraefikPoller implements Stage {
         } else {
             health.clear();
         }
-        TraefikSnapshot snapshot = httpsSearch.complete(reader.snapshot(), now);
+        TraefikSnapshot snapshot = httpsSearch.complete(reader.snapshot(), configured);
         planner.take(snapshot, httpsSearch.isPending());
         if (httpsSearch.isPending()) {
-            return BETWEEN_LOOKS;
+            return BETWEEN_POLLS;
         }
         // A silent Traefik is polled more often, because a restart takes only a second or two.
-        return health.isUnanswered() || httpsSearch.isUnanswered() ? PACE : SLOW;
+        return health.isUnanswered() || httpsSearch.isUnanswered() ? INTERVAL : SLOW;
     }
 
-    private Duration fastTurn(Configuration now) {
+    private Duration pollForDiscovery(Configuration configured) {
         Deadline began = Deadline.now();
         long beganNanos = System.nanoTime();
         boolean due = nextPaced.hasPassed();
-        boolean resting = isAtRest(now);
+        boolean resting = isAtRest(configured);
         if (reader.isPending()
-                || (due && isOutdated(now))
-                || ((due && !resting) ? reader.mayHaveChanged(now.settings()) : hasOtherCounts())) {
+                || (due && isOutdated(configured))
+                || ((due && !resting) ? reader.mayHaveChanged(configured.settings()) : hasOtherCounts())) {
             settled = nextRead.hasPassed() ? settled : began.plus(FOLLOWS_AT_LAST);
             nextRead = began.plus(nextRead.hasPassed() ? BETWEEN_READS : AFTER_A_CHANGE);
-            readBy = Optional.of(now);
-            readAndPublish(now);
+            readBy = Optional.of(configured);
+            readAndPublish(configured);
         }
         if (due) {
             // After a rest, the next poll tries a Traefik that has failed again.
             nextPaced =
-                    resting ? began : began.plus(BETWEEN_LOOKS.multipliedBy(3).dividedBy(2));
-            reader.api().ifPresent(discovery::ask);
+                    resting ? began : began.plus(BETWEEN_POLLS.multipliedBy(3).dividedBy(2));
+            reader.api().ifPresent(discovery::onPoll);
         }
         if (!changeExpected.hasPassed() && reader.api().isPresent()) {
             // After a long reading the pause is as long, so that many containers cause few readings.
-            return Collections.max(List.of(BETWEEN_QUICK_LOOKS, Duration.ofNanos(System.nanoTime() - beganNanos)));
+            return Collections.max(List.of(BETWEEN_QUICK_POLLS, Duration.ofNanos(System.nanoTime() - beganNanos)));
         }
-        Duration pause = resting && settled.hasPassed() && reader.api().isPresent() ? PACE : BETWEEN_LOOKS;
+        Duration pause = resting && settled.hasPassed() && reader.api().isPresent() ? INTERVAL : BETWEEN_POLLS;
         return Collections.min(List.of(began.plus(pause).remaining(), TimerCoalescer.pause(pause)));
     }
 
-    private boolean isAtRest(Configuration now) {
+    private boolean isAtRest(Configuration configured) {
         return settled.hasPassed()
                 && changeExpected.plus(FOLLOWS_AT_LAST).hasPassed()
                 && discovery.hearsDocker()
-                && reader.dependsOnDockerAlone(now.settings());
+                && reader.dependsOnDockerAlone(configured.settings());
     }
 
     /** Asks for the counts. They cost Traefik nothing, so the time until their response shows how busy it is. */
@@ -290,17 +290,17 @@ public final class TraefikPoller implements Stage {
      * A replica, or a container's new address, changes neither the counts nor the routers. So Docker's events count
      * too.
      */
-    private boolean isOutdated(Configuration now) {
-        return nextRead.hasPassed() || !changeExpected.hasPassed() || !readBy.equals(Optional.of(now));
+    private boolean isOutdated(Configuration configured) {
+        return nextRead.hasPassed() || !changeExpected.hasPassed() || !readBy.equals(Optional.of(configured));
     }
 
     /**
      * Reads Traefik and publishes the result. The planner gets it first, so that a fault in discovery cannot hide an
      * auth middleware from it.
      */
-    private void readAndPublish(Configuration now) {
-        URI edge = edge(now);
-        reader.read(now.settings(), Optional.of(edge), true);
+    private void readAndPublish(Configuration configured) {
+        URI edge = edge(configured);
+        reader.read(configured.settings(), Optional.of(edge), true);
         planner.take(reader.snapshot(), reader.isPending());
         reader.api()
                 .ifPresentOrElse(
@@ -308,8 +308,8 @@ public final class TraefikPoller implements Stage {
                                 reader.snapshot().running().orElseThrow(),
                                 reader.snapshot().version(),
                                 edge,
-                                now,
-                                () -> tlsChallenge.ask(api)),
+                                configured,
+                                () -> tlsChallenge.get(api)),
                         tlsChallenge::forget);
     }
 
@@ -320,21 +320,27 @@ public final class TraefikPoller implements Stage {
     /** Returns true if discovery reads Traefik. A node that reads Docker may have discovery without a Traefik. */
     private static boolean discovers(NodeSettings settings) {
         return settings.discovery()
-                .filter(desired -> desired.docker().isEmpty()
+                .filter(discovery -> discovery.docker().isEmpty()
                         || TraefikApiLocator.configured(settings).isPresent()
-                        || !DynamicConfigFileReader.rendered(settings.templates())
+                        || !DynamicConfigFileReader.outputs(settings.templates())
                                 .isEmpty())
                 .isPresent();
     }
 
     /** Where clients and the other nodes reach this node's Traefik. */
-    public static URI edge(Configuration now) {
-        return now.settings().discovery().flatMap(DiscoverySettings::edge).orElseGet(() -> {
-            NodeName self = now.registry().nameOf(now.settings().node());
-            String host = Optional.ofNullable(now.registry().nodes().get(self))
-                    .flatMap(Node::address)
-                    .orElse(self.value());
-            return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host));
-        });
+    public static URI edge(Configuration configured) {
+        return configured
+                .settings()
+                .discovery()
+                .flatMap(DiscoverySettings::edge)
+                .orElseGet(() -> {
+                    NodeName self =
+                            configured.registry().nameOf(configured.settings().node());
+                    String host = Optional.ofNullable(
+                                    configured.registry().nodes().get(self))
+                            .flatMap(Node::address)
+                            .orElse(self.value());
+                    return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host));
+                });
     }
 }

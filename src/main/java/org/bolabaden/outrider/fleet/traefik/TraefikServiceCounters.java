@@ -23,10 +23,10 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
     private static final String REQUESTS = "traefik_service_requests_total";
     private static final String SECONDS = "traefik_service_request_duration_seconds_sum";
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
-    private static final Set<String> WANTED = Set.of(REQUESTS, SECONDS, RESPONSES);
+    private static final Set<String> METRICS = Set.of(REQUESTS, SECONDS, RESPONSES);
 
     /** The metrics that this class and {@link TraefikRequestCounts} use. They stay the same while no client comes. */
-    static final Set<String> RELEVANT = Stream.concat(WANTED.stream(), TraefikRequestCounts.METRICS.stream())
+    static final Set<String> RELEVANT = Stream.concat(METRICS.stream(), TraefikRequestCounts.METRICS.stream())
             .collect(Collectors.toUnmodifiableSet());
 
     // Outputs reach Traefik through its file provider.
@@ -69,7 +69,7 @@ record TraefikServiceCounters(Map<String, OfService> services, Map<String, Respo
     static TraefikServiceCounters read(List<Sample> page) {
         Map<String, OfService> counted = new HashMap<>();
         Map<String, ResponseCounts> responses = new HashMap<>();
-        page.stream().filter(sample -> WANTED.contains(sample.name())).forEach(sample -> {
+        page.stream().filter(sample -> METRICS.contains(sample.name())).forEach(sample -> {
             service(sample.label("service"))
                     .ifPresent(name -> counted.put(
                             name, counted.getOrDefault(name, OfService.NONE).with(sample)));

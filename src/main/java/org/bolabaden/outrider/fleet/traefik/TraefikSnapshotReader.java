@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.observe.ObservableValue;
  * thread-safe.
  */
 final class TraefikSnapshotReader {
-    private final TraefikApiLocator search;
+    private final TraefikApiLocator locator;
     private final DynamicConfigFileReader files = new DynamicConfigFileReader();
     private final TraefikApiListReader lists = new TraefikApiListReader();
     private final ApiHealth health;
@@ -23,7 +23,7 @@ final class TraefikSnapshotReader {
     private Optional<JsonNode> counts = Optional.empty();
 
     TraefikSnapshotReader(ApiHealth health, RouterWriter writer) {
-        this.search = new TraefikApiLocator(writer);
+        this.locator = new TraefikApiLocator(writer);
         this.health = health;
     }
 
@@ -37,12 +37,12 @@ final class TraefikSnapshotReader {
 
     /** Returns Traefik's API if the last reading succeeded. */
     Optional<TraefikApi> api() {
-        return counts.isPresent() ? search.answering() : Optional.empty();
+        return counts.isPresent() ? locator.answering() : Optional.empty();
     }
 
     /** Returns true if the last read failed only because Traefik has not loaded Outrider's own router yet. */
     boolean isPending() {
-        return counts.isEmpty() && search.isPending();
+        return counts.isEmpty() && locator.isPending();
     }
 
     /**
@@ -65,7 +65,7 @@ final class TraefikSnapshotReader {
             return;
         }
         try {
-            last.set(search.read(
+            last.set(locator.read(
                     settings,
                     edge,
                     ApiAuthHeaderFinder.of(provided),
@@ -84,7 +84,7 @@ final class TraefikSnapshotReader {
 
     private void confineOwnRouter(NodeSettings settings) {
         try {
-            search.confine(settings, last.get().running().orElseThrow());
+            locator.confine(settings, last.get().running().orElseThrow());
         } catch (IOException unwritable) {
             // The next reading tries again. The output lies in the same directory, and its writer reports this.
         }

@@ -29,44 +29,44 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
      * @param up tells whether a backend is judged fit to serve
      * @param primaries the backends that may have the sessions of a service with one primary
      */
-    public record World(Registry registry, Predicate<BackendId> up, Set<BackendId> primaries) {}
+    public record Input(Registry registry, Predicate<BackendId> up, Set<BackendId> primaries) {}
 
     /**
      * Works out the impact of draining the target on top of these drains; existing drains of that target are ignored.
      */
-    public static DrainImpact of(DrainTarget target, Drains drains, World world) {
+    public static DrainImpact of(DrainTarget target, Drains drains, Input input) {
         Drains others = drains.without(target);
         List<ServiceName> unserved = new ArrayList<>();
         List<BackendId> primaries = new ArrayList<>();
-        for (Service service : world.registry().services().values()) {
+        for (Service service : input.registry().services().values()) {
             if (service.primary().isPresent()) {
                 service.backends().stream()
                         .filter(backend -> target.covers(service, backend))
                         .map(Backend::id)
-                        .filter(world.primaries()::contains)
+                        .filter(input.primaries()::contains)
                         .forEach(primaries::add);
-            } else if (takesLast(service, target, others, world)) {
+            } else if (takesLast(service, target, others, input)) {
                 unserved.add(service.name());
             }
         }
         return new DrainImpact(unserved, primaries);
     }
 
-    private static boolean takesLast(Service service, DrainTarget target, Drains others, World world) {
-        List<Backend> serve = service.backends().stream()
-                .filter(backend -> backend.weight().value() > 0 && world.up().test(backend.id()))
+    private static boolean takesLast(Service service, DrainTarget target, Drains others, Input input) {
+        List<Backend> serving = service.backends().stream()
+                .filter(backend -> backend.weight().value() > 0 && input.up().test(backend.id()))
                 .filter(backend -> others.covering(service, backend).isEmpty())
                 .toList();
-        return !serve.isEmpty()
-                && serve.stream().allMatch(backend -> target.covers(service, backend))
-                && !primaryAnswers(service, target, others, world);
+        return !serving.isEmpty()
+                && serving.stream().allMatch(backend -> target.covers(service, backend))
+                && !primaryAnswers(service, target, others, input);
     }
 
     /** Returns true if the service is a read pool whose primary would still answer reads when no replica can. */
-    private static boolean primaryAnswers(Service service, DrainTarget target, Drains others, World world) {
-        return service.readsOf().flatMap(world.registry()::service).stream()
+    private static boolean primaryAnswers(Service service, DrainTarget target, Drains others, Input input) {
+        return service.readsOf().flatMap(input.registry()::service).stream()
                 .flatMap(parent -> parent.backends().stream()
-                        .filter(backend -> world.primaries().contains(backend.id()))
+                        .filter(backend -> input.primaries().contains(backend.id()))
                         .filter(backend -> !target.covers(parent, backend)
                                 && others.covering(parent, backend).isEmpty()))
                 .findAny()
@@ -85,15 +85,15 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
     /** What would be lost and what to do first, for the operator. */
     @Override
     public String toString() {
-        List<String> said = new ArrayList<>();
+        List<String> parts = new ArrayList<>();
         if (!primaries.isEmpty()) {
-            said.add(join(primaries) + (primaries.size() == 1 ? " is the primary" : " are primaries")
+            parts.add(join(primaries) + (primaries.size() == 1 ? " is the primary" : " are primaries")
                     + ": promote another one first (--move-primary does this for Redis with Sentinel)");
         }
         if (!unserved.isEmpty()) {
-            said.add("no other backend is healthy for " + join(unserved));
+            parts.add("no other backend is healthy for " + join(unserved));
         }
-        return String.join("; ", said);
+        return String.join("; ", parts);
     }
 
     private static String join(List<?> names) {

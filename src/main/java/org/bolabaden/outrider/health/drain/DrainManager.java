@@ -23,15 +23,15 @@ import org.bolabaden.outrider.support.observe.EventSink;
 public final class DrainManager implements FailedWriteRetrier {
     private final DrainFile file;
     private final NodeName self;
-    private final Supplier<? extends PeerDrainSupplier> others;
+    private final Supplier<? extends PeerDrainSupplier> peerDrains;
     private final EventSink events;
     private final InstantSource clock;
-    private final Supplier<Duration> steps;
+    private final Supplier<Duration> clockOffset;
     private final SiteHolds holds;
     private final Object changing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
-    private volatile DrainsWithClockOffset held;
+    private volatile DrainsWithClockOffset stored;
     // The state file is guarded by the lock "changing".
     private final FailureReportingStateWriter stateWriter;
 
@@ -39,33 +39,33 @@ public final class DrainManager implements FailedWriteRetrier {
     public DrainManager(
             Path stateDirectory,
             NodeName self,
-            Supplier<? extends PeerDrainSupplier> others,
+            Supplier<? extends PeerDrainSupplier> peerDrains,
             EventSink events,
             InstantSource clock) {
-        this(stateDirectory, self, others, events, clock, () -> Duration.ZERO);
+        this(stateDirectory, self, peerDrains, events, clock, () -> Duration.ZERO);
     }
 
     /**
      * Creates the stage with the saved drains.
      *
-     * @param steps how far the clock has been set forward so far: {@link ClockJumpTracker}
+     * @param clockOffset how far the clock has been set forward so far: {@link ClockJumpTracker}
      */
     public DrainManager(
             Path stateDirectory,
             NodeName self,
-            Supplier<? extends PeerDrainSupplier> others,
+            Supplier<? extends PeerDrainSupplier> peerDrains,
             EventSink events,
             InstantSource clock,
-            Supplier<Duration> steps) {
-        this.steps = steps;
+            Supplier<Duration> clockOffset) {
+        this.clockOffset = clockOffset;
         this.file = DrainFile.in(stateDirectory);
         this.self = self;
-        this.others = others;
+        this.peerDrains = peerDrains;
         this.events = events;
         this.clock = clock;
-        this.holds = new SiteHolds(() -> others.get().made().holds(), clock);
+        this.holds = new SiteHolds(() -> peerDrains.get().made().holds(), clock);
         this.stateWriter = new FailureReportingStateWriter(events, "a restart now would forget what is drained");
-        this.held = new DrainsWithClockOffset(read(), steps.get());
+        this.stored = new DrainsWithClockOffset(read(), clockOffset.get());
     }
 
     private LocalDrains read() {
@@ -92,12 +92,12 @@ public final class DrainManager implements FailedWriteRetrier {
     }
 
     private Drains inForce(Instant now) {
-        PeerDrainSupplier elsewhere = others.get();
+        PeerDrainSupplier peers = peerDrains.get();
         return own().drains()
-                .without(elsewhere.revoked())
-                .and(elsewhere.made().without(own().revoked()).without(elsewhere.revoked()))
+                .without(peers.revoked())
+                .and(peers.made().without(own().revoked()).without(peers.revoked()))
                 .at(now)
-                .holding(holds.inForce());
+                .withHolds(holds.inForce());
     }
 
     public SiteHolds holds() {
@@ -105,8 +105,8 @@ public final class DrainManager implements FailedWriteRetrier {
     }
 
     /** Returns what this node tells its peers of its drains and holds. Never blocks. */
-    public LocalDrains told() {
-        return holds.addedTo(own()).toldAt(clock.instant());
+    public LocalDrains shared() {
+        return holds.addedTo(own()).sharedAt(clock.instant());
     }
 
     /** Removes the local drains that have expired or were ended on another node, and returns the drains in force. */
@@ -116,13 +116,13 @@ public final class DrainManager implements FailedWriteRetrier {
                 List<Drain> over = own().drains().overAt(now);
                 Drains before = own().drains();
                 keep(settled(now));
-                over.forEach(drain -> tell(
+                over.forEach(drain -> emit(
                         "drain_ended",
                         drain.target(),
                         drain.target() + " expired at " + drain.until().orElse(now)));
                 before.at(now).all().stream()
                         .filter(drain -> !own().drains().all().contains(drain))
-                        .forEach(drain -> tell(
+                        .forEach(drain -> emit(
                                 "drain_ended",
                                 drain.target(),
                                 drain.target() + " undrained on another node; was " + drain));
@@ -140,17 +140,17 @@ public final class DrainManager implements FailedWriteRetrier {
     }
 
     private boolean isUnsettled(Instant now) {
-        return !held.own().equals(settled(now));
+        return !stored.own().equals(settled(now));
     }
 
     private LocalDrains settled(Instant now) {
-        PeerDrainSupplier elsewhere = others.get();
-        return own().with(own().drains().at(now).without(elsewhere.revoked())).keeping(elsewhere);
+        PeerDrainSupplier peers = peerDrains.get();
+        return own().with(own().drains().at(now).without(peers.revoked())).keeping(peers);
     }
 
     /** Returns the drains and undrains that operators made on this node. Never blocks. */
     public LocalDrains own() {
-        return held.after(steps.get()).own();
+        return stored.after(clockOffset.get()).own();
     }
 
     /**
@@ -159,14 +159,14 @@ public final class DrainManager implements FailedWriteRetrier {
      * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
      *     backend
      */
-    public Drain add(DrainTarget target, DrainRequest request, DrainImpact.World world) throws DrainRefusedException {
+    public Drain add(DrainTarget target, DrainRequest request, DrainImpact.Input input) throws DrainRefusedException {
         synchronized (changing) {
             Instant now = clock.instant();
-            DrainImpact impact = DrainImpact.of(target, inForce(now), world);
+            DrainImpact impact = DrainImpact.of(target, inForce(now), input);
             if (!request.forced() && !impact.isNothing()) {
                 throw new DrainRefusedException(target, impact);
             }
-            return start(begun(target, request, now), impact.isNothing() ? "" : "; forced, although " + impact);
+            return start(newDrain(target, request, now), impact.isNothing() ? "" : "; forced, although " + impact);
         }
     }
 
@@ -176,7 +176,7 @@ public final class DrainManager implements FailedWriteRetrier {
     public Drain closeSite(ServiceName service, DrainRequest request, MaintenancePageSettings closure) {
         synchronized (changing) {
             return start(
-                    begun(new DrainTarget.OfService(service), request, clock.instant())
+                    newDrain(new DrainTarget.OfService(service), request, clock.instant())
                             .closing(closure),
                     "; its clients get 503");
         }
@@ -185,11 +185,11 @@ public final class DrainManager implements FailedWriteRetrier {
     private Optional<Drain> ownOf(DrainTarget target) {
         return own().drains()
                 .at(clock.instant())
-                .without(others.get().revoked())
+                .without(peerDrains.get().revoked())
                 .of(target);
     }
 
-    private Drain begun(DrainTarget target, DrainRequest request, Instant now) {
+    private Drain newDrain(DrainTarget target, DrainRequest request, Instant now) {
         return request.begin(target, self, now, ownOf(target));
     }
 
@@ -198,7 +198,7 @@ public final class DrainManager implements FailedWriteRetrier {
                 .map(before -> "; this replaces the earlier drain: " + before)
                 .orElse("");
         keep(own().with(own().drains().with(drain)));
-        tell("drain_started", drain.target(), drain.target() + " " + drain + replaced + remark);
+        emit("drain_started", drain.target(), drain.target() + " " + drain + replaced + remark);
         return drain;
     }
 
@@ -207,10 +207,10 @@ public final class DrainManager implements FailedWriteRetrier {
      *
      * @throws DrainRefusedException if it would take the last healthy backend of a service, and is not forced
      */
-    public void refuseIfLast(DrainTarget target, DrainRequest request, DrainImpact.World world)
+    public void refuseIfLast(DrainTarget target, DrainRequest request, DrainImpact.Input input)
             throws DrainRefusedException {
         DrainImpact impact =
-                DrainImpact.of(target, inForce(clock.instant()), world).withoutPrimaries();
+                DrainImpact.of(target, inForce(clock.instant()), input).withoutPrimaries();
         if (!request.forced() && !impact.isNothing()) {
             throw new DrainRefusedException(target, impact);
         }
@@ -233,7 +233,7 @@ public final class DrainManager implements FailedWriteRetrier {
             if (!ended.isEmpty()) {
                 keep(next);
             }
-            ended.forEach(drain -> tell(
+            ended.forEach(drain -> emit(
                     "drain_ended",
                     target,
                     target + " undrained on " + self + "; was " + drain
@@ -243,9 +243,9 @@ public final class DrainManager implements FailedWriteRetrier {
     }
 
     private void keep(LocalDrains next) {
-        DrainsWithClockOffset now = new DrainsWithClockOffset(next, steps.get());
+        DrainsWithClockOffset now = new DrainsWithClockOffset(next, clockOffset.get());
         stateWriter.write(() -> file.write(next));
-        held = now;
+        stored = now;
     }
 
     @Override
@@ -262,7 +262,7 @@ public final class DrainManager implements FailedWriteRetrier {
         }
     }
 
-    private void tell(String name, DrainTarget target, String reason) {
+    private void emit(String name, DrainTarget target, String reason) {
         Event event = Event.info(name).reason(reason);
         events.emit(
                 switch (target) {

@@ -24,8 +24,8 @@ public record DrainRequest(
         boolean movesPrimaries,
         Optional<String> message) {
     public static final int MAX_TEXT = 200;
-    private static final Duration MIN = Duration.ofSeconds(1);
-    private static final Duration MAX = Duration.ofDays(365);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(365);
 
     /**
      * Validates the request.
@@ -37,10 +37,11 @@ public record DrainRequest(
         reason.ifPresent(text -> requireLine("the reason", text));
         message = message.map(String::strip).filter(text -> !text.isEmpty());
         message.ifPresent(text -> requireLine("the message", text));
-        time.filter(span -> span.compareTo(MIN) < 0 || span.compareTo(MAX) > 0).ifPresent(span -> {
-            throw new IllegalArgumentException(
-                    "the drain duration is " + DurationText.of(span) + ", expected 1s to 365d");
-        });
+        time.filter(span -> span.compareTo(MIN_DURATION) < 0 || span.compareTo(MAX_DURATION) > 0)
+                .ifPresent(span -> {
+                    throw new IllegalArgumentException(
+                            "the drain duration is " + DurationText.of(span) + ", expected 1s to 365d");
+                });
     }
 
     /** Creates a request without a message. */

@@ -41,7 +41,7 @@ public record DrainTargetParser(Registry registry, Optional<DrainTarget.Kind> ki
     public Result find(String text, Drains drains) {
         List<DrainTarget> drained = drains.all().stream()
                 .map(Drain::target)
-                .filter(target -> target.toString().equalsIgnoreCase(text) && isWanted(target))
+                .filter(target -> target.toString().equalsIgnoreCase(text) && hasKind(target))
                 .distinct()
                 .toList();
         return drained.size() == 1 ? new Found(drained.getFirst()) : find(text);
@@ -51,10 +51,10 @@ public record DrainTargetParser(Registry registry, Optional<DrainTarget.Kind> ki
     public Result find(String text) {
         List<DrainTarget> named = Stream.of(backends(text), nodes(text), services(text))
                 .flatMap(List::stream)
-                .filter(this::isWanted)
+                .filter(this::hasKind)
                 .toList();
         List<DrainTarget> found = named.isEmpty()
-                ? nodesByFirstPart(text).stream().filter(this::isWanted).toList()
+                ? nodesByFirstPart(text).stream().filter(this::hasKind).toList()
                 : named;
         return switch (found.size()) {
             case 0 ->
@@ -95,8 +95,8 @@ public record DrainTargetParser(Registry registry, Optional<DrainTarget.Kind> ki
         return PrintableText.escaped(text, DrainTarget.MAX_SHOWN);
     }
 
-    private boolean isWanted(DrainTarget target) {
-        return kind.map(desired -> desired == target.kind()).orElse(true);
+    private boolean hasKind(DrainTarget target) {
+        return kind.map(required -> required == target.kind()).orElse(true);
     }
 
     private List<DrainTarget> backends(String text) {

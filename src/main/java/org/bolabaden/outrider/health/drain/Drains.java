@@ -47,7 +47,7 @@ public record Drains(List<Drain> all, List<SiteHold> holds) {
     }
 
     /** Returns a copy with these holds instead. */
-    public Drains holding(List<SiteHold> others) {
+    public Drains withHolds(List<SiteHold> others) {
         return holds.equals(others) ? this : new Drains(all, others);
     }
 

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * @param drains the drains that were made there
  * @param revoked the other nodes' drains that were ended there
  * @param clock the clock that the drains' ends refer to
- * @param heardHolds in a report, the ids of the other nodes' holds that are known there; empty for a release without
+ * @param knownHolds in a report, the ids of the other nodes' holds that are known there; empty for a release without
  *     holds
  */
 public record LocalDrains(
-        Drains drains, Set<DrainId> revoked, DrainExpiryClock clock, Optional<Set<String>> heardHolds) {
+        Drains drains, Set<DrainId> revoked, DrainExpiryClock clock, Optional<Set<String>> knownHolds) {
     /** The state of a node without drains or undrains. */
     public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
 
@@ -40,10 +40,10 @@ public record LocalDrains(
      * Returns the drains as they are sent to peers. The present time is added only if a drain has an end, so that the
      * report otherwise does not change each second.
      */
-    public LocalDrains toldAt(Instant now) {
+    public LocalDrains sharedAt(Instant now) {
         return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
                 ? new LocalDrains(
-                        drains, revoked, DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)), heardHolds)
+                        drains, revoked, DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)), knownHolds)
                 : this;
     }
 
@@ -52,17 +52,17 @@ public record LocalDrains(
      *
      * @param earlier this method's result for the peer's previous report
      */
-    public LocalDrains heardAt(Instant now, LocalDrains earlier) {
+    public LocalDrains receivedAt(Instant now, LocalDrains earlier) {
         if (clock.shown().isEmpty()) {
             return this;
         }
         DrainExpiryClock here = clock.comparedWith(now, earlier.clock);
-        return new LocalDrains(drains.later(here.moved()), revoked, here, heardHolds);
+        return new LocalDrains(drains.later(here.moved()), revoked, here, knownHolds);
     }
 
     /** Returns a copy with the node's own holds, and the ids of those that it has heard of. */
-    LocalDrains holding(List<SiteHold> own, Set<String> heard) {
-        return new LocalDrains(drains.holding(own), revoked, clock, Optional.of(Set.copyOf(heard)));
+    LocalDrains withHolds(List<SiteHold> own, Set<String> known) {
+        return new LocalDrains(drains.withHolds(own), revoked, clock, Optional.of(Set.copyOf(known)));
     }
 
     /** Returns a copy with these drains instead. */
@@ -78,15 +78,15 @@ public record LocalDrains(
     }
 
     /** Returns a copy without the revocations whose drain is known to be gone. */
-    public LocalDrains keeping(PeerDrainSupplier elsewhere) {
+    public LocalDrains keeping(PeerDrainSupplier peers) {
         return revoked.isEmpty()
                 ? this
                 : new LocalDrains(
                         drains,
                         revoked.stream()
-                                .filter(one -> !elsewhere.isKnown(one.by())
-                                        || elsewhere.made().all().stream()
-                                                .anyMatch(drain -> drain.id().equals(one)))
+                                .filter(id -> !peers.isKnown(id.by())
+                                        || peers.made().all().stream()
+                                                .anyMatch(drain -> drain.id().equals(id)))
                                 .collect(Collectors.toSet()));
     }
 }

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.config.registry.yaml.DurationText;
  * @param locked the services that no other redeploy may take meanwhile
  * @param held the services whose requests wait at the node {@code by}
  * @param until when it ends unless it is renewed; empty for another node's, which lasts while that node reports it
- * @param wayBack HAProxy's listener, and this node's entry points to which it returns the requests; empty for another
- *     node's
+ * @param returnListener HAProxy's listener, and this node's entry points to which it returns the requests; empty for
+ *     another node's
  * @param limit present while this node's Traefik hands the requests to HAProxy
  */
 public record SiteHold(
@@ -30,7 +30,7 @@ public record SiteHold(
         List<ServiceName> locked,
         List<ServiceName> held,
         Optional<Instant> until,
-        Optional<HopConfig.Listener> wayBack,
+        Optional<HopConfig.Listener> returnListener,
         Optional<Limit> limit) {
     /** How many requests may wait at once. Each takes one of HAProxy's connections, and 64 kB. */
     public static final int MAX_WAITING = 1_000;
@@ -38,8 +38,8 @@ public record SiteHold(
     /** How often a waiting request asks whether it may go on. Each time takes a line in HAProxy's file. */
     public static final int PAUSES = 50;
 
-    private static final Duration MIN = Duration.ofSeconds(1);
-    private static final Duration MAX = Duration.ofMinutes(5);
+    private static final Duration MIN_LIMIT = Duration.ofSeconds(1);
+    private static final Duration MAX_LIMIT = Duration.ofMinutes(5);
 
     public SiteHold {
         locked = List.copyOf(locked);
@@ -54,7 +54,7 @@ public record SiteHold(
 
         /** Throws an {@link IllegalArgumentException} with a message for the operator if no hold may be that long. */
         public static Duration require(Duration length) {
-            if (length.compareTo(MIN) < 0 || length.compareTo(MAX) > 0) {
+            if (length.compareTo(MIN_LIMIT) < 0 || length.compareTo(MAX_LIMIT) > 0) {
                 throw new IllegalArgumentException(
                         "the hold's limit is " + DurationText.of(length) + ", expected 1s to 5m");
             }
@@ -78,21 +78,21 @@ public record SiteHold(
     }
 
     public SiteHold endingAt(Instant end) {
-        return new SiteHold(id, by, locked, held, Optional.of(end), wayBack, limit);
+        return new SiteHold(id, by, locked, held, Optional.of(end), returnListener, limit);
     }
 
     /** Returns a copy that can hold the requests of these services. */
-    public SiteHold holding(List<ServiceName> services, Optional<HopConfig.Listener> way) {
-        return new SiteHold(id, by, locked, services, until, way, limit);
+    public SiteHold withHeld(List<ServiceName> services, Optional<HopConfig.Listener> listener) {
+        return new SiteHold(id, by, locked, services, until, listener, limit);
     }
 
     public SiteHold limitedTo(Optional<Limit> time) {
-        return new SiteHold(id, by, locked, held, until, wayBack, time);
+        return new SiteHold(id, by, locked, held, until, returnListener, time);
     }
 
     /** Returns a copy that locks nothing and holds no request. The other nodes still send the requests here. */
     public SiteHold finished() {
-        return new SiteHold(id, by, List.of(), held, until, wayBack, Optional.empty());
+        return new SiteHold(id, by, List.of(), held, until, returnListener, Optional.empty());
     }
 
     /** Returns true if both lock one service, and are not the same. */

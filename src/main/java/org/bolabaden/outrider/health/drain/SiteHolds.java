@@ -13,18 +13,18 @@ import java.util.stream.Stream;
  * blocks.
  */
 public final class SiteHolds {
-    private final Supplier<List<SiteHold>> elsewhere;
+    private final Supplier<List<SiteHold>> peerHolds;
     private final InstantSource clock;
     private volatile List<SiteHold> own = List.of();
 
-    SiteHolds(Supplier<List<SiteHold>> elsewhere, InstantSource clock) {
-        this.elsewhere = elsewhere;
+    SiteHolds(Supplier<List<SiteHold>> peerHolds, InstantSource clock) {
+        this.peerHolds = peerHolds;
         this.clock = clock;
     }
 
     /** Returns the holds of all nodes, this node's first. */
     public List<SiteHold> inForce() {
-        return Stream.concat(own().stream(), elsewhere.get().stream()).toList();
+        return Stream.concat(own().stream(), peerHolds.get().stream()).toList();
     }
 
     private List<SiteHold> own() {
@@ -64,6 +64,7 @@ public final class SiteHolds {
      * same lock.
      */
     synchronized LocalDrains addedTo(LocalDrains drains) {
-        return drains.holding(own(), elsewhere.get().stream().map(SiteHold::id).collect(Collectors.toSet()));
+        return drains.withHolds(
+                own(), peerHolds.get().stream().map(SiteHold::id).collect(Collectors.toSet()));
     }
 }

@@ -16,14 +16,14 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  */
 @RegisterForReflection(ignoreNested = false)
 public record SiteHoldsJson(List<Own> own, List<String> heard) implements JsonRecord {
-    private static final int MAX = 1_000;
+    private static final int MAX_ENTRIES = 1_000;
 
     /** A hold of the reporting node. */
     public record Own(String id, List<String> locked, List<String> held) implements JsonRecord {}
 
     /** Returns the holds of a report; empty for that of an earlier release. */
     public static Optional<SiteHoldsJson> of(LocalDrains node) {
-        return node.heardHolds()
+        return node.knownHolds()
                 .map(heard -> new SiteHoldsJson(
                         node.drains().holds().stream()
                                 .map(hold -> new Own(hold.id(), texts(hold.locked()), texts(hold.held())))
@@ -41,15 +41,15 @@ public record SiteHoldsJson(List<Own> own, List<String> heard) implements JsonRe
      * @throws IllegalArgumentException if a service's name is invalid
      */
     public LocalDrains addedTo(LocalDrains drains, NodeName author) {
-        return drains.holding(
+        return drains.withHolds(
                 own.stream()
-                        .limit(MAX)
+                        .limit(MAX_ENTRIES)
                         .map(hold -> SiteHold.locking(hold.id(), author, names(hold.locked()), names(hold.held())))
                         .toList(),
-                heard.stream().limit(MAX).collect(Collectors.toSet()));
+                heard.stream().limit(MAX_ENTRIES).collect(Collectors.toSet()));
     }
 
     private static List<ServiceName> names(List<String> texts) {
-        return texts.stream().limit(MAX).map(ServiceName::new).toList();
+        return texts.stream().limit(MAX_ENTRIES).map(ServiceName::new).toList();
     }
 }

@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  */
 public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
     private final ProbeListener listener;
-    private final Map<BackendId, EarlyMarkDownPolicy> guards = new HashMap<>();
+    private final Map<BackendId, EarlyMarkDownPolicy> policies = new HashMap<>();
     private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
     private Map<ServiceName, Service> services = Map.of();
     private volatile Set<ServiceName> refusingLoad = Set.of();
@@ -52,9 +52,9 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
     /** Takes what HAProxy says of its servers now, and returns those that have a check in the user's file. */
     public synchronized Set<BackendId> reported(Map<BackendId, HaproxyServerReport> all) {
         reports = all;
-        guards.keySet().retainAll(all.keySet());
+        policies.keySet().retainAll(all.keySet());
         return all.entrySet().stream()
-                .filter(one -> one.getValue().check().isPresent())
+                .filter(entry -> entry.getValue().check().isPresent())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -63,8 +63,8 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
     public synchronized List<BackendId> counted(Map<BackendId, ResponseCounts> counts) {
         List<BackendId> confirmed = new ArrayList<>();
         counts.forEach((id, now) -> {
-            EarlyMarkDownPolicy guard = guards.get(id);
-            if (guard != null && guard.count(now)) {
+            EarlyMarkDownPolicy policy = policies.get(id);
+            if (policy != null && policy.count(now)) {
                 confirmed.add(id);
             }
         });
@@ -78,7 +78,7 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
 
     /** Notes that HAProxy could not connect a client to the server. */
     public synchronized void connectionFailed(BackendId id) {
-        Optional.ofNullable(guards.get(id)).ifPresent(EarlyMarkDownPolicy::connectionFailed);
+        Optional.ofNullable(policies.get(id)).ifPresent(EarlyMarkDownPolicy::connectionFailed);
     }
 
     @Override
@@ -91,29 +91,32 @@ public final class EarlyMarkDownPolicies implements ProbeListener, Stage {
 
     private synchronized boolean waits(Backend backend, ProbeResult result, HaproxyServerReport report) {
         Service service = services.get(backend.id().service());
-        if (service == null || service.isExclusive() || service.readsOf().isPresent()) {
+        if (service == null
+                || service.hasSingleActiveBackend()
+                || service.readsOf().isPresent()) {
             return false;
         }
-        EarlyMarkDownPolicy guard = guards.computeIfAbsent(backend.id(), _ -> new EarlyMarkDownPolicy());
+        EarlyMarkDownPolicy policy = policies.computeIfAbsent(backend.id(), _ -> new EarlyMarkDownPolicy());
         boolean copied = backend.followed()
                 .filter(server -> server.checking() != FollowedServer.Checking.AS_WRITTEN)
                 .isPresent();
-        boolean unconfirmed = guard.holdsBack(backend.check(), result, service.section() == RegistrySection.HTTP, fall);
-        boolean needed = guard.isAtLastStep(fall) && refusingLoad.contains(service.name());
+        boolean unconfirmed =
+                policy.holdsBack(backend.check(), result, service.section() == RegistrySection.HTTP, fall);
+        boolean needed = policy.isAtLastStep(fall) && refusingLoad.contains(service.name());
         if (!(unconfirmed || needed)
                 || report.state() != HaproxyServerReport.State.UP
                 || report.check().isEmpty()) {
             return false;
         }
         HaproxyCheckTiming check = report.check().orElseThrow();
-        boolean early = !guard.hasFailedFor(check.longestFall(), result.at());
+        boolean early = !policy.hasFailedFor(check.maxFall(), result.at());
         return (needed && early)
                 || (unconfirmed
-                        && (copied || (check.deliberate() && (report.response().fails() || early))));
+                        && (copied || (check.deliberate() && (report.outcome().fails() || early))));
     }
 
     @Override
-    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return listener.oneMore(backend, failed);
+    public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+        return listener.extraCheck(backend, failed);
     }
 }

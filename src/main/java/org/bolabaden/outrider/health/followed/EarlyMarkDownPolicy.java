@@ -36,9 +36,9 @@ final class EarlyMarkDownPolicy {
             atLastSuccess = now;
         }
         latest = now;
-        boolean news = failures > 0 && !clientsFail && requestsFail();
-        clientsFail |= news;
-        return news;
+        boolean confirmed = failures > 0 && !clientsFail && requestsFail();
+        clientsFail |= confirmed;
+        return confirmed;
     }
 
     private boolean requestsFail() {
@@ -76,9 +76,9 @@ final class EarlyMarkDownPolicy {
     }
 
     private boolean reachesClients(HealthCheckDefinition check, FailureReason failure, boolean http) {
-        boolean sameWay = !check.common().elsewhere();
+        boolean samePath = !check.common().elsewhere();
         if (failure.isOfConnecting() || failure.kind().equals(FailureReason.Kind.RESET)) {
-            return sameWay || connectionFailed;
+            return samePath || connectionFailed;
         }
         if (failure.isTimeout()) {
             // If clients get responses meanwhile, the verdict is "busy", which keeps the server in.
@@ -90,7 +90,7 @@ final class EarlyMarkDownPolicy {
         // Redis gives its clients the same error as a check.
         return failure.isAbsence()
                 || failure.isForbidden()
-                || (sameWay && check instanceof HealthCheckDefinition.Redis);
+                || (samePath && check instanceof HealthCheckDefinition.Redis);
     }
 
     /** Returns true if the last result would take the server out. */

@@ -30,11 +30,11 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
 
     private final ProbeListener listener;
     private final InstantSource clock;
-    private Map<BackendId, Member> members = Map.of();
+    private Map<BackendId, Server> servers = Map.of();
     private Map<BackendId, HaproxyServerReport> reports = Map.of();
 
-    private record Member(Service service, Backend backend, FollowedServerChecks evidence) {
-        boolean isAskedLike(Backend other) {
+    private record Server(Service service, Backend backend, FollowedServerChecks checks) {
+        boolean isCheckedLike(Backend other) {
             return backend.address().equals(other.address())
                     && backend.check().equals(other.check())
                     && backend.protocol().equals(other.protocol());
@@ -48,23 +48,23 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
 
     @Override
     public synchronized void configure(Configuration running) {
-        Map<BackendId, Member> next = new HashMap<>();
+        Map<BackendId, Server> next = new HashMap<>();
         for (Service service : running.registry().services().values()) {
             for (Backend backend : service.backends()) {
                 if (checking(backend) != FollowedServer.Checking.AS_WRITTEN) {
-                    Member known = members.get(backend.id());
+                    Server known = servers.get(backend.id());
                     next.put(
                             backend.id(),
-                            new Member(
+                            new Server(
                                     service,
                                     backend,
-                                    known != null && known.isAskedLike(backend)
-                                            ? known.evidence()
+                                    known != null && known.isCheckedLike(backend)
+                                            ? known.checks()
                                             : new FollowedServerChecks()));
                 }
             }
         }
-        members = next;
+        servers = next;
     }
 
     private static FollowedServer.Checking checking(Backend backend) {
@@ -78,17 +78,17 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
         List<BackendId> changed = new ArrayList<>();
         all.forEach((id, now) -> {
             HaproxyServerReport last = before.get(id);
-            boolean news = last == null
+            boolean isChange = last == null
                     ? now.declines()
                     : !last.equals(now)
-                            && (members.containsKey(id)
+                            && (servers.containsKey(id)
                                     || last.declines() != now.declines()
                                     || last.isCheckedDown() != now.isCheckedDown());
-            if (news) {
+            if (isChange) {
                 changed.add(id);
             }
-            if (news
-                    && now.response() == HaproxyServerReport.Answer.NO_CONNECTION
+            if (isChange
+                    && now.outcome() == HaproxyServerReport.Outcome.NO_CONNECTION
                     && now.state() == HaproxyServerReport.State.UP) {
                 connectionFailed(id);
             }
@@ -102,43 +102,42 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
 
     /** Notes that HAProxy could not connect to the server, for a client or for its own check. */
     public synchronized void connectionFailed(BackendId id) {
-        Member member = members.get(id);
-        if (member != null) {
-            member.evidence()
-                    .doubt(!member.evidence().wasReached() && isUncheckedAmongReached(member), clock.instant());
+        Server server = servers.get(id);
+        if (server != null) {
+            server.checks().doubt(!server.checks().wasReached() && isUncheckedAmongReached(server), clock.instant());
         }
     }
 
     /** Only Outrider can take such a server out, even if it was dead from the start. */
-    private boolean isUncheckedAmongReached(Member member) {
-        return report(member.backend().id())
-                        .filter(report -> report.response() == HaproxyServerReport.Answer.UNCHECKED)
+    private boolean isUncheckedAmongReached(Server server) {
+        return report(server.backend().id())
+                        .filter(report -> report.outcome() == HaproxyServerReport.Outcome.UNCHECKED)
                         .isPresent()
-                && member.service().backends().stream()
-                        .flatMap(other -> Stream.ofNullable(members.get(other.id())))
-                        .anyMatch(other -> other.evidence().wasReached());
+                && server.service().backends().stream()
+                        .flatMap(other -> Stream.ofNullable(servers.get(other.id())))
+                        .anyMatch(other -> other.checks().wasReached());
     }
 
     @Override
     public Optional<Duration> skip(Backend backend, boolean doubted) {
-        return withoutAsking(backend).map(result -> listener.onResult(backend, result));
+        return withoutProbe(backend).map(result -> listener.onResult(backend, result));
     }
 
-    private synchronized Optional<ProbeResult> withoutAsking(Backend backend) {
-        Member member = members.get(backend.id());
-        if (member == null) {
+    private synchronized Optional<ProbeResult> withoutProbe(Backend backend) {
+        Server server = servers.get(backend.id());
+        if (server == null) {
             return Optional.empty();
         }
         boolean spared = checking(backend) == FollowedServer.Checking.IN_DOUBT
-                && !member.evidence().needsConnection();
+                && !server.checks().needsConnection();
         return report(backend.id())
                 .filter(report -> spared
                         || report.state() == HaproxyServerReport.State.MAINTENANCE
                         || report.state() == HaproxyServerReport.State.UNRESOLVED)
-                .map(report -> member.evidence().reported(unasked(backend.address()), report));
+                .map(report -> server.checks().reported(unprobed(backend.address()), report));
     }
 
-    private ProbeResult unasked(Endpoint at) {
+    private ProbeResult unprobed(Endpoint at) {
         return new ProbeResult(
                 clock.instant(),
                 NO_TIME,
@@ -154,14 +153,14 @@ public final class FollowedCheckFilter implements ProbeListener, Stage {
     }
 
     private synchronized ProbeResult weighed(BackendId id, ProbeResult own) {
-        Member member = members.get(id);
-        return member == null
+        Server server = servers.get(id);
+        return server == null
                 ? own
-                : report(id).map(report -> member.evidence().weigh(own, report)).orElse(own);
+                : report(id).map(report -> server.checks().weigh(own, report)).orElse(own);
     }
 
     @Override
-    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return listener.oneMore(backend, failed);
+    public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+        return listener.extraCheck(backend, failed);
     }
 }

@@ -64,8 +64,8 @@ final class FollowedServerChecks {
         failingSince = failing ? failingSince : own.at();
         boolean brief = Duration.between(failingSince, own.at()).abs().compareTo(SHORT_OUTAGE) < 0;
         if (!brief
-                && own.failure().filter(FailureReason::isWrongAnswer).isPresent()
-                && report.response() == HaproxyServerReport.Answer.PASSED) {
+                && own.failure().filter(FailureReason::isWrongResponse).isPresent()
+                && report.outcome() == HaproxyServerReport.Outcome.PASSED) {
             // The server tells the two checks apart, as a rate limit does.
             understood = false;
         }
@@ -76,24 +76,24 @@ final class FollowedServerChecks {
 
     /** Returns HAProxy's report as a result, with the time and the timings of the given one. */
     ProbeResult reported(ProbeResult own, HaproxyServerReport report) {
-        ahead &= report.response().fails() || report.state() != HaproxyServerReport.State.UP;
+        ahead &= report.outcome().fails() || report.state() != HaproxyServerReport.State.UP;
         Optional<FailureReason> failure = failure(own, report);
         if (failure.isEmpty() && own.passed()) {
             return own;
         }
-        Optional<String> said = failure.map(_ -> report.said()).filter(text -> !text.isEmpty());
+        Optional<String> message = failure.map(_ -> report.message()).filter(text -> !text.isEmpty());
         return new ProbeResult(
                 own.at(),
                 own.timings(),
                 failure,
                 own.address(),
                 own.status(),
-                new ProbeResultDetails(own.details().certificateExpiry(), said, true));
+                new ProbeResultDetails(own.details().certificateExpiry(), message, true));
     }
 
     private Optional<FailureReason> failure(ProbeResult own, HaproxyServerReport report) {
-        boolean outdated = ahead && report.response() == HaproxyServerReport.Answer.NO_CONNECTION;
-        boolean markedDown = report.response() == HaproxyServerReport.Answer.UNCHECKED && !own.passed();
+        boolean outdated = ahead && report.outcome() == HaproxyServerReport.Outcome.NO_CONNECTION;
+        boolean markedDown = report.outcome() == HaproxyServerReport.Outcome.UNCHECKED && !own.passed();
         return switch (report.state()) {
             case UP -> Optional.empty();
             case MAINTENANCE -> Optional.of(FailureReason.MAINTENANCE_IN_HAPROXY);

@@ -14,12 +14,12 @@ public record HaproxyCheckTiming(long fall, Optional<Duration> interval, boolean
     public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
 
     /** Returns how long an outage must last at least, before HAProxy takes the server out. */
-    public Duration shortestFall() {
+    public Duration minFall() {
         return interval.orElse(Duration.ZERO).multipliedBy(Math.max(0, fall - 1));
     }
 
     /** Returns the time within which HAProxy takes a failing server out. */
-    public Duration longestFall() {
+    public Duration maxFall() {
         return interval.orElse(DEFAULT_INTERVAL).multipliedBy(fall);
     }
 }

@@ -5,13 +5,13 @@ import java.util.Optional;
 /**
  * What HAProxy says of one server.
  *
- * @param said the last result of HAProxy's check, for operators; empty unless it failed
+ * @param message the last result of HAProxy's check, for operators; empty unless it failed
  * @param check the pace of that check; empty unless it runs, and the user has written it
  */
 public record HaproxyServerReport(
-        State state, Answer response, Question request, String said, Optional<HaproxyCheckTiming> check) {
-    public HaproxyServerReport(State state, Answer response, Question request, String said) {
-        this(state, response, request, said, Optional.empty());
+        State state, Outcome outcome, Purpose purpose, String message, Optional<HaproxyCheckTiming> check) {
+    public HaproxyServerReport(State state, Outcome outcome, Purpose purpose, String message) {
+        this(state, outcome, purpose, message, Optional.empty());
     }
 
     /** Whether HAProxy uses the server. */
@@ -23,7 +23,7 @@ public record HaproxyServerReport(
     }
 
     /** How HAProxy's last check ended. */
-    public enum Answer {
+    public enum Outcome {
         /** HAProxy has no check for the server. */
         UNCHECKED,
         PENDING,
@@ -39,7 +39,7 @@ public record HaproxyServerReport(
     }
 
     /** What the socket reveals of the purpose of HAProxy's check. */
-    public enum Question {
+    public enum Purpose {
         HEALTH,
         /** A TCP server is asked at a second port or by a script. */
         PERHAPS_ROLE,
@@ -53,10 +53,10 @@ public record HaproxyServerReport(
      * check.
      */
     public boolean isCheckedDown() {
-        return state == State.DOWN && response.fails();
+        return state == State.DOWN && outcome.fails();
     }
 
     public boolean declines() {
-        return state == State.DOWN && response == Answer.DECLINED;
+        return state == State.DOWN && outcome == Outcome.DECLINED;
     }
 }

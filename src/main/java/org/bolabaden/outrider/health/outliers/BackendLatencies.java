@@ -37,7 +37,7 @@ final class BackendLatencies {
     }
 
     void forgetOld(Instant now) {
-        sums.values().removeIf(one -> one.at.plus(KEPT).isBefore(now));
+        sums.values().removeIf(sum -> sum.at.plus(KEPT).isBefore(now));
     }
 
     ResponseTimes total(BackendId backend) {
@@ -48,7 +48,7 @@ final class BackendLatencies {
     /** Returns empty without recent responses, and where the proxy has rounded their time away. */
     Optional<Integer> micros(BackendId backend) {
         return Optional.ofNullable(sums.get(backend))
-                .map(one -> (int) Math.rint(1e6 * one.seconds / one.responses))
+                .map(sum -> (int) Math.rint(1e6 * sum.seconds / sum.responses))
                 .filter(mean -> mean > 0);
     }
 }

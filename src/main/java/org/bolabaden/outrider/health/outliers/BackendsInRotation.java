@@ -12,13 +12,13 @@ public interface BackendsInRotation {
     /** Returns a number that changes whenever the rotation does. */
     long sequence();
 
-    Map<ServiceName, ? extends Members> services();
+    Map<ServiceName, ? extends Pool> services();
 
     /** Returns true if this node's container with Traefik's labels can share the clients of that service. */
     boolean canShare(ServiceName service);
 
     /** The backends of one service that are in rotation. */
-    interface Members {
+    interface Pool {
         Service service();
 
         /** Returns the backends that may get new requests. */
@@ -28,7 +28,7 @@ public interface BackendsInRotation {
         Stream<Backend> readyOrHeld();
 
         /** Returns true if at most one backend may have sessions. */
-        boolean exclusive();
+        boolean singlePrimary();
 
         /** Returns why the events of all the service's backends are muted; empty unless all are. */
         Optional<String> allMuted();

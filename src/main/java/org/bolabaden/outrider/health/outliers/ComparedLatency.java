@@ -45,22 +45,22 @@ record ComparedLatency(double own, double copy) {
     /** Returns false if no request may be sent, or access control would answer it. */
     static boolean canTell(HealthyUndrainedBackends healthy) {
         return FrontPageProbeResults.canCompare(healthy)
-                && healthy.service().route().stream().allMatch(route -> route.guard() == AuthMiddlewarePresence.NONE);
+                && healthy.service().route().stream().allMatch(route -> route.auth() == AuthMiddlewarePresence.NONE);
     }
 
     /** Asks each copy once. The result does not wait for a copy that has lost, since its queue may be long. */
     static CompletableFuture<ComparedLatency> run(
             HealthyUndrainedBackends healthy, OutlierDetectionStage.Prober prober, int number) {
         long began = System.nanoTime();
-        Map<Boolean, List<CompletableFuture<ProbeResult>>> asked = healthy.up().stream()
+        Map<Boolean, List<CompletableFuture<ProbeResult>>> probes = healthy.up().stream()
                 .collect(Collectors.partitioningBy(
                         Backend::local,
                         Collectors.mapping(
-                                backend -> FrontPageProbeResults.askOnce(
+                                backend -> FrontPageProbeResults.probeOnce(
                                         healthy.service(), backend, "race-" + number % NAMES, TIMEOUT, prober),
                                 Collectors.toList())));
-        CompletableFuture<Double> own = quickest(asked.getOrDefault(true, List.of()), ComparedLatency::ownTime);
-        return quickest(asked.getOrDefault(false, List.of()), ComparedLatency::copyTime)
+        CompletableFuture<Double> own = quickest(probes.getOrDefault(true, List.of()), ComparedLatency::ownTime);
+        return quickest(probes.getOrDefault(false, List.of()), ComparedLatency::copyTime)
                 .thenCompose(copy -> {
                     double limit = Math.min(limit(copy), (double) TIMEOUT.toSeconds());
                     long left = began + (long) (1e9 * limit) - System.nanoTime();
@@ -70,10 +70,10 @@ record ComparedLatency(double own, double copy) {
     }
 
     private static CompletableFuture<Double> quickest(
-            List<CompletableFuture<ProbeResult>> asked, ToDoubleFunction<ProbeResult> time) {
+            List<CompletableFuture<ProbeResult>> probes, ToDoubleFunction<ProbeResult> time) {
         CompletableFuture<Double> first = new CompletableFuture<>();
-        var _ = CompletableFuture.allOf(asked.stream()
-                        .map(one -> one.thenAccept(result -> {
+        var _ = CompletableFuture.allOf(probes.stream()
+                        .map(probe -> probe.thenAccept(result -> {
                             if (time.applyAsDouble(result) < NEVER) {
                                 first.complete(time.applyAsDouble(result));
                             }

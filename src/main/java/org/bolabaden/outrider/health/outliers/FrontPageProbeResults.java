@@ -28,12 +28,12 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
  * How the backends of one service answered Outrider's own requests for the front page. No client has a say in these
  * requests.
  *
- * @param asked when the requests were sent
+ * @param probedAt when the requests were sent
  * @param failing how each backend failed that failed every request
  * @param prompt the backends that answered every request without an error, and well within the timeout
  */
-record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<BackendId> prompt) {
-    static final FrontPageProbeResults NOT_ASKED = new FrontPageProbeResults(Instant.MIN, Map.of(), Set.of());
+record FrontPageProbeResults(Instant probedAt, Map<BackendId, String> failing, Set<BackendId> prompt) {
+    static final FrontPageProbeResults NOT_PROBED = new FrontPageProbeResults(Instant.MIN, Map.of(), Set.of());
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final String LATE = " gets no complete response in " + TIMEOUT.toSeconds() + " s";
@@ -66,27 +66,28 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
     }
 
     /** Requests the front page from all copies at once. */
-    static CompletableFuture<FrontPageProbeResults> ask(
+    static CompletableFuture<FrontPageProbeResults> probe(
             HealthyUndrainedBackends healthy, OutlierDetectionStage.Prober prober, Instant now) {
-        Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
+        Map<BackendId, List<CompletableFuture<ProbeResult>>> probes = new HashMap<>();
         for (Backend backend : healthy.up()) {
-            asked.put(
+            probes.put(
                     backend.id(),
                     IntStream.range(0, REQUESTS_EACH)
-                            .mapToObj(number -> askOnce(healthy.service(), backend, "page-" + number, TIMEOUT, prober))
+                            .mapToObj(
+                                    number -> probeOnce(healthy.service(), backend, "page-" + number, TIMEOUT, prober))
                             .toList());
         }
         return CompletableFuture.allOf(
-                        asked.values().stream().flatMap(List::stream).toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> judged(asked, path(healthy.service()), now))
+                        probes.values().stream().flatMap(List::stream).toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> judged(probes, path(healthy.service()), now))
                 .exceptionally(_ -> new FrontPageProbeResults(now, Map.of(), Set.of()));
     }
 
     private static FrontPageProbeResults judged(
-            Map<BackendId, List<CompletableFuture<ProbeResult>>> asked, String path, Instant at) {
+            Map<BackendId, List<CompletableFuture<ProbeResult>>> probes, String path, Instant at) {
         Map<BackendId, String> failing = new HashMap<>();
         Set<BackendId> prompt = new HashSet<>();
-        asked.forEach((backend, futures) -> {
+        probes.forEach((backend, futures) -> {
             List<ProbeResult> results =
                     futures.stream().map(CompletableFuture::join).toList();
             if (results.stream().allMatch(FrontPageProbeResults::isFailure)) {
@@ -119,7 +120,7 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
      * @param name unique among the backend's running requests, since the probe engine runs only one check for each
      *     backend id
      */
-    static CompletableFuture<ProbeResult> askOnce(
+    static CompletableFuture<ProbeResult> probeOnce(
             Service service, Backend backend, String name, Duration timeout, OutlierDetectionStage.Prober prober) {
         ServiceName unscheduled = new ServiceName(
                 "front-" + name + "-" + Integer.toHexString(service.name().hashCode()));
@@ -146,8 +147,8 @@ record FrontPageProbeResults(Instant asked, Map<BackendId, String> failing, Set<
                         service.route()
                                 .map(route -> HopHeaders.ofLastHop(
                                         route.askedName(),
-                                        route.variants().getFirst().requirements(),
-                                        route.mark()))
+                                        route.routers().getFirst().requirements(),
+                                        route.secret()))
                                 .orElse(Map.of())),
                 HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.ANY_RESPONSE, Optional.empty()),
                 Optional.empty(),

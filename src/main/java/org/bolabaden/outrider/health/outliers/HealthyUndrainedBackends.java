@@ -24,8 +24,8 @@ record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId
      * clients' requests, which the plan shows as held.
      */
     static HealthyUndrainedBackends of(
-            BackendsInRotation.Members members, Function<BackendId, Optional<BackendHealth>> health) {
-        List<Backend> up = members.readyOrHeld()
+            BackendsInRotation.Pool pool, Function<BackendId, Optional<BackendHealth>> health) {
+        List<Backend> up = pool.readyOrHeld()
                 .filter(backend -> backend.weight().value() > 0)
                 .filter(backend -> health.apply(backend.id())
                         .filter(known -> known.verdict().up())
@@ -38,7 +38,7 @@ record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId
                         .filter(result -> !result.passed())
                         .isPresent())
                 .collect(Collectors.toSet());
-        return new HealthyUndrainedBackends(members.service(), up, doubted);
+        return new HealthyUndrainedBackends(pool.service(), up, doubted);
     }
 
     Set<BackendId> ids() {

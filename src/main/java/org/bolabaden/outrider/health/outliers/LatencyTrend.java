@@ -132,27 +132,28 @@ final class LatencyTrend {
         return 4 * last.outcomes().unanswered() >= last.outcomes().requests()
                 && last.time() >= low + Math.max(MIN_RISE, 4 * deepestFall)
                 && readings.stream()
-                        .anyMatch(one -> one.outcomes().bad() == 0 && one.time() >= Math.max(1, last.time() / 3));
+                        .anyMatch(reading ->
+                                reading.outcomes().bad() == 0 && reading.time() >= Math.max(1, last.time() / 3));
     }
 
-    private boolean isRise(List<Reading> some) {
-        double rise = some.getLast().time() - some.getFirst().time();
-        int half = (some.size() + 1) / 2;
+    private boolean isRise(List<Reading> window) {
+        double rise = window.getLast().time() - window.getFirst().time();
+        int half = (window.size() + 1) / 2;
         return rise >= Math.max(MIN_RISE, 4 * deepestFall)
-                && rise >= Math.min(1.5, some.getFirst().time())
-                && rate(some.subList(half, some.size())) <= 1.2 * rate(some.subList(1, half))
-                && straightness(some) >= STRAIGHTNESS.get(Math.min(some.size() - 4, STRAIGHTNESS.size() - 1));
+                && rise >= Math.min(1.5, window.getFirst().time())
+                && rate(window.subList(half, window.size())) <= 1.2 * rate(window.subList(1, half))
+                && straightness(window) >= STRAIGHTNESS.get(Math.min(window.size() - 4, STRAIGHTNESS.size() - 1));
     }
 
     /** Traefik is read at an even pace, which the moments at which the readings are taken up would only blur. */
-    private static double straightness(List<Reading> some) {
-        double mean = some.stream().mapToDouble(Reading::time).average().orElseThrow();
+    private static double straightness(List<Reading> window) {
+        double mean = window.stream().mapToDouble(Reading::time).average().orElseThrow();
         double both = 0;
         double clock = 0;
         double times = 0;
-        for (int at = 0; at < some.size(); at++) {
-            double when = at - (some.size() - 1) / 2.0;
-            double off = some.get(at).time() - mean;
+        for (int at = 0; at < window.size(); at++) {
+            double when = at - (window.size() - 1) / 2.0;
+            double off = window.get(at).time() - mean;
             both += when * off;
             clock += when * when;
             times += off * off;
@@ -160,7 +161,7 @@ final class LatencyTrend {
         return both * both / (clock * times);
     }
 
-    private static double rate(List<Reading> some) {
-        return some.stream().mapToDouble(Reading::rate).average().orElseThrow();
+    private static double rate(List<Reading> window) {
+        return window.stream().mapToDouble(Reading::rate).average().orElseThrow();
     }
 }

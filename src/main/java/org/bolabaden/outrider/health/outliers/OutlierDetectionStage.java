@@ -59,12 +59,12 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     private final MiddlewareFailureDetector middlewares = new MiddlewareFailureDetector();
     private final BackendLatencies latencies = new BackendLatencies();
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
-    private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
-    private final Map<ServiceName, CompletableFuture<FrontPageProbeResults>> asking = new HashMap<>();
+    private final Map<ServiceName, OutlierDetector> detectors = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<FrontPageProbeResults>> frontPageProbes = new HashMap<>();
     private final PoolWeightTrackers pools;
     private final RefusingPoolsFile refusingFile;
-    private final PerServiceExceptionGuard faults;
-    private Instant nextWatch = Instant.MIN;
+    private final PerServiceExceptionGuard exceptionGuard;
+    private Instant nextDetection = Instant.MIN;
     private Instant allJudgedAt = Instant.MIN;
     private long judgedPlan = -1;
     private Instant traefikMovedAt = Instant.EPOCH;
@@ -83,7 +83,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
      * @param traefik the latest counters of Traefik's services, by their full names
      * @param routers the services under which Traefik counts the requests of each router of another provider
      * @param routerCounts the latest counters of those routers, by their short names
-     * @param unlikeGuards the services whose copies may let in different clients
+     * @param unlikeAccessControl the services whose copies may let in different clients
      */
     public record Inputs(
             Supplier<BackendsInRotation> rotation,
@@ -94,7 +94,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
             Runnable readTraefikSoon,
             Supplier<Map<String, List<String>>> routers,
             Supplier<Optional<Map<String, ResponseCounts>>> routerCounts,
-            Supplier<Set<ServiceName>> unlikeGuards,
+            Supplier<Set<ServiceName>> unlikeAccessControl,
             SaturatedBackendAnnouncements fullCopies,
             Prober prober) {}
 
@@ -111,8 +111,8 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
     public OutlierDetectionStage(Inputs inputs, Path stateDirectory, Runnable replan, EventSink events) {
         this.inputs = inputs;
-        this.faults = new PerServiceExceptionGuard(events);
-        this.pools = new PoolWeightTrackers(inputs, faults);
+        this.exceptionGuard = new PerServiceExceptionGuard(events);
+        this.pools = new PoolWeightTrackers(inputs, exceptionGuard);
         this.refusingFile = new RefusingPoolsFile(stateDirectory, events);
         pools.assumeRefusals(refusingFile.read());
         this.replan = replan;
@@ -122,7 +122,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
                 Duration.ofMinutes(1),
                 PACE,
                 Duration.ZERO,
-                () -> turn(watchTime()),
+                () -> iterate(monotonicNow()),
                 bug -> events.emit(Event.error("outlier_fault").reason(bug.toString())));
     }
 
@@ -178,22 +178,22 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns a monotonic time, since a jump of the wall clock must neither end nor prolong an ejection. */
-    private static Instant watchTime() {
+    private static Instant monotonicNow() {
         return Instant.EPOCH.plusNanos(System.nanoTime());
     }
 
-    Duration turn(Instant now) {
+    Duration iterate(Instant now) {
         BackendsInRotation rotation = inputs.rotation().get();
-        boolean due = !now.isBefore(nextWatch);
+        boolean due = !now.isBefore(nextDetection);
         if (due) {
-            nextWatch = now.plus(watch(rotation, now));
+            nextDetection = now.plus(detect(rotation, now));
         }
         pools.step(rotation, report.suspicions(), settings, due, now);
         lively = pools.anyIsLively(now);
         overloaded = pools.overloaded();
         refusingLoad = pools.refusingLoad();
         refusingFile.save(refusingLoad);
-        inputs.fullCopies().tell(pools.fillingUp());
+        inputs.fullCopies().announce(pools.fillingUp());
         OutlierDetectionResult next = pools.forPlan(report, now);
         if (!next.equals(outliers)) {
             next.spilloverSince(outliers).forEach(events::emit);
@@ -202,37 +202,38 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         }
         if (next.shares().isEmpty()
                 && inputs.health().busy().isEmpty()
-                && watches.values().stream().allMatch(watch -> watch.isCalm(now))) {
+                && detectors.values().stream().allMatch(detector -> detector.isCalm(now))) {
             worker.mayRest();
         }
-        return Duration.between(now, nextWatch);
+        return Duration.between(now, nextDetection);
     }
 
     /** Judges the sites' failures, and returns the pause until the next time. */
-    private Duration watch(BackendsInRotation rotation, Instant now) {
+    private Duration detect(BackendsInRotation rotation, Instant now) {
         count(rotation, now);
         latencies.forgetOld(now);
-        watches.keySet()
+        detectors
+                .keySet()
                 .removeIf(service ->
                         !settings.passive() || !isSite(rotation.services().get(service)));
-        asking.keySet().retainAll(watches.keySet());
+        frontPageProbes.keySet().retainAll(detectors.keySet());
         boolean all = rotation.sequence() != judgedPlan || !now.isBefore(allJudgedAt.plus(WITHOUT_FAILURES));
         if (all) {
             judgedPlan = rotation.sequence();
             allJudgedAt = now;
         }
-        faults.forEach(watches, now, (service, watch) -> {
-            if (all || !watch.isSettled(now) || asking.containsKey(service)) {
+        exceptionGuard.forEach(detectors, now, (service, detector) -> {
+            if (all || !detector.isSettled(now) || frontPageProbes.containsKey(service)) {
                 judge(
-                        watch,
+                        detector,
                         HealthyUndrainedBackends.of(
                                 Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
                         now);
             }
         });
-        watches.values().removeIf(watch -> watch.isIdle(now));
-        publish(OutlierReport.of(watches, now), rotation);
-        if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {
+        detectors.values().removeIf(detector -> detector.isIdle(now));
+        publish(OutlierReport.of(detectors, now), rotation);
+        if (detectors.values().stream().anyMatch(detector -> detector.isInAHurry(now))) {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
         }
@@ -240,8 +241,8 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         return TimerCoalescer.pause(PACE);
     }
 
-    private static boolean isSite(BackendsInRotation.@Nullable Members service) {
-        return service != null && service.service().section() == RegistrySection.HTTP && !service.exclusive();
+    private static boolean isSite(BackendsInRotation.@Nullable Pool pool) {
+        return pool != null && pool.service().section() == RegistrySection.HTTP && !pool.singlePrimary();
     }
 
     private void count(BackendsInRotation rotation, Instant now) {
@@ -266,40 +267,45 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         traefikMovedAt = grown.isEmpty() ? traefikMovedAt : Instant.now().minus(PACE);
     }
 
-    /** Access control that fails keeps its clients out, so they move only to copies whose middlewares have the same names. */
+    /**
+     * Access control that fails keeps its clients out, so they move only to copies whose middlewares have the same
+     * names.
+     */
     private void suspectMiddlewares(Set<String> routers, BackendsInRotation rotation, Instant now) {
         if (routers.isEmpty()) {
             return;
         }
-        Set<ServiceName> unlike = inputs.unlikeGuards().get();
+        Set<ServiceName> unlike = inputs.unlikeAccessControl().get();
         rotation.services().values().stream()
-                .map(BackendsInRotation.Members::service)
+                .map(BackendsInRotation.Pool::service)
                 .filter(service -> service.hasLocal() && !unlike.contains(service.name()))
                 .filter(service -> service.route()
                         .map(DiscoveredRoute::router)
                         .filter(routers::contains)
                         .isPresent())
-                .forEach(service -> watches.computeIfAbsent(service.name(), _ -> new OutlierDetector())
+                .forEach(service -> detectors
+                        .computeIfAbsent(service.name(), _ -> new OutlierDetector())
                         .failedInMiddleware(now));
     }
 
     private void count(Set<BackendId> backends, RequestOutcomes outcomes, Instant now) {
         latencies.count(backends, outcomes.times(), now);
-        watches.computeIfAbsent(backends.iterator().next().service(), _ -> new OutlierDetector())
+        detectors
+                .computeIfAbsent(backends.iterator().next().service(), _ -> new OutlierDetector())
                 .count(now, backends, outcomes);
     }
 
-    private void judge(OutlierDetector watch, HealthyUndrainedBackends healthy, Instant now) {
+    private void judge(OutlierDetector detector, HealthyUndrainedBackends healthy, Instant now) {
         ServiceName service = healthy.service().name();
-        CompletableFuture<FrontPageProbeResults> asked = asking.get(service);
-        if (asked != null && asked.isDone()) {
-            watch.take(asked.join());
-            asking.keySet().remove(service);
+        CompletableFuture<FrontPageProbeResults> probe = frontPageProbes.get(service);
+        if (probe != null && probe.isDone()) {
+            detector.take(probe.join());
+            frontPageProbes.keySet().remove(service);
         }
-        watch.allow(inputs.balancing().apply(healthy.service()).ejections());
-        watch.judge(healthy, outliers.kept(service), now);
-        if (watch.wantsFrontPages() && !asking.containsKey(service)) {
-            asking.put(service, FrontPageProbeResults.ask(healthy, inputs.prober(), now));
+        detector.allow(inputs.balancing().apply(healthy.service()).ejections());
+        detector.judge(healthy, outliers.kept(service), now);
+        if (detector.wantsFrontPages() && !frontPageProbes.containsKey(service)) {
+            frontPageProbes.put(service, FrontPageProbeResults.probe(healthy, inputs.prober(), now));
         }
     }
 
@@ -310,7 +316,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
         next.eventsSince(before)
                 .forEach(event -> events.emit(event.service()
                         .map(service -> rotation.services().get(new ServiceName(service)))
-                        .flatMap(BackendsInRotation.Members::allMuted)
+                        .flatMap(BackendsInRotation.Pool::allMuted)
                         .map(event::muted)
                         .orElse(event)));
     }
@@ -325,7 +331,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         return Stream.concat(
-                        report.causes(now, watchTime(), this::followedName).stream(),
+                        report.causes(now, monotonicNow(), this::followedName).stream(),
                         overloaded.entrySet().stream()
                                 .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue(), now)))
                 .toList();
@@ -333,7 +339,7 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
 
     private Optional<String> followedName(BackendId id) {
         return Stream.ofNullable(inputs.rotation().get().services().get(id.service()))
-                .flatMap(members -> members.service().backends().stream())
+                .flatMap(pool -> pool.service().backends().stream())
                 .filter(backend -> backend.id().equals(id))
                 .flatMap(backend -> backend.followed().stream())
                 .map(FollowedServer::fullName)

@@ -62,7 +62,7 @@ final class OutlierDetector {
     private final RecentRequestOutcomes recent = new RecentRequestOutcomes();
     private final Map<BackendId, OutlierState> suspicions = new HashMap<>();
     private final Map<BackendId, Instant> lastDown = new HashMap<>();
-    private FrontPageProbeResults pages = FrontPageProbeResults.NOT_ASKED;
+    private FrontPageProbeResults pages = FrontPageProbeResults.NOT_PROBED;
     private Optional<Instant> suspiciousSince = Optional.empty();
     private Instant nextTrial = Instant.MIN;
     private Instant middlewareSuspectUntil = Instant.MIN;
@@ -79,7 +79,7 @@ final class OutlierDetector {
 
     /** Records that a client of this node's copy has failed before reaching it. */
     void failedInMiddleware(Instant now) {
-        if (!pages.prompt().isEmpty() || now.isAfter(pages.asked().plus(BETWEEN_VAIN_COMPARISONS))) {
+        if (!pages.prompt().isEmpty() || now.isAfter(pages.probedAt().plus(BETWEEN_VAIN_COMPARISONS))) {
             middlewareSuspectUntil = now.plus(AFTER_MIDDLEWARE_FAILURE);
         }
     }
@@ -89,8 +89,8 @@ final class OutlierDetector {
         allowed = ejections;
     }
 
-    void take(FrontPageProbeResults responses) {
-        pages = responses;
+    void take(FrontPageProbeResults results) {
+        pages = results;
     }
 
     /**
@@ -129,7 +129,7 @@ final class OutlierDetector {
                 && allowed != Ejections.NONE
                 && FrontPageProbeResults.canCompare(healthy)
                 && (blocked || hasNewFailures(healthy))
-                && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
+                && now.isAfter(pages.probedAt().plus(BETWEEN_FRONT_PAGES));
         healthy.up().stream()
                 .filter(backend -> !healthy.doubted().contains(backend.id()) && !needed.contains(backend.id()))
                 .forEach(backend -> suspicions.compute(
@@ -152,7 +152,7 @@ final class OutlierDetector {
     private boolean hasNewFailures(HealthyUndrainedBackends healthy) {
         int copies = healthy.up().size();
         return !pages.failing().keySet().containsAll(healthy.ids())
-                || recent.since(pages.asked(), healthy.ids()).bad()
+                || recent.since(pages.probedAt(), healthy.ids()).bad()
                         > (long) FrontPageProbeResults.REQUESTS_EACH * copies * (copies + 1);
     }
 
@@ -171,7 +171,7 @@ final class OutlierDetector {
         suspicions.keySet().retainAll(up);
         if (allowed == Ejections.NONE) {
             suspicions.clear();
-            pages = FrontPageProbeResults.NOT_ASKED;
+            pages = FrontPageProbeResults.NOT_PROBED;
         }
         if (suspicions.keySet().containsAll(up)) {
             // If all backends that are up are suspected, none does better than the others, so the suspicions are
@@ -202,8 +202,8 @@ final class OutlierDetector {
                 || suspiciousSince
                         .filter(since -> !now.isBefore(since.plus(GRACE)))
                         .isPresent();
-        boolean fresh = pages.asked().plus(BETWEEN_FRONT_PAGES).isAfter(now)
-                && !pages.asked().plus(GRACE).isAfter(now);
+        boolean fresh = pages.probedAt().plus(BETWEEN_FRONT_PAGES).isAfter(now)
+                && !pages.probedAt().plus(GRACE).isAfter(now);
         if (!confirmed || !fresh || isOnlyBusy(backend)) {
             return Optional.empty();
         }
@@ -213,7 +213,7 @@ final class OutlierDetector {
 
     /** Returns true if the backend's front page came too late, while it answered most of its clients. */
     private boolean isOnlyBusy(BackendId backend) {
-        RequestOutcomes meanwhile = recent.since(pages.asked(), Set.of(backend));
+        RequestOutcomes meanwhile = recent.since(pages.probedAt(), Set.of(backend));
         return pages.isLate(backend) && meanwhile.answered() >= SUSPICIOUS_FAILURES && meanwhile.badShare() < 0.5;
     }
 
@@ -271,7 +271,7 @@ final class OutlierDetector {
                     ? Optional.of(new Trial(ejection.since(), now, ejection.ejections(), ejection.evidence()))
                     : Optional.empty();
         }
-        if (pages.asked().isBefore(end)) {
+        if (pages.probedAt().isBefore(end)) {
             wantsFrontPages = true;
             return Optional.of(ejection);
         }

@@ -32,12 +32,12 @@ record OutlierReport(
     // caused by bad requests, or by a backend that died.
     private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
 
-    static OutlierReport of(Map<ServiceName, OutlierDetector> watches, Instant now) {
+    static OutlierReport of(Map<ServiceName, OutlierDetector> detectors, Instant now) {
         OutlierReport report = new OutlierReport(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
-        watches.forEach((service, watch) -> {
-            report.suspicions.putAll(watch.suspicions());
-            watch.failing().ifPresent(site -> report.failing.put(service, site));
-            if (watch.isCountedApart(now)) {
+        detectors.forEach((service, detector) -> {
+            report.suspicions.putAll(detector.suspicions());
+            detector.failing().ifPresent(site -> report.failing.put(service, site));
+            if (detector.isCountedApart(now)) {
                 report.countedApart.add(service);
             }
         });
@@ -47,9 +47,9 @@ record OutlierReport(
     /** Returns the evidence against each backend that is in that state. */
     Map<BackendId, String> having(Class<? extends OutlierState> kind) {
         return suspicions.entrySet().stream()
-                .filter(one -> kind.isInstance(one.getValue()))
+                .filter(entry -> kind.isInstance(entry.getValue()))
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, one -> one.getValue().evidence()));
+                        Map.Entry::getKey, entry -> entry.getValue().evidence()));
     }
 
     /** The backends that were ejected and are not trusted again yet, with the evidence. */
@@ -68,13 +68,13 @@ record OutlierReport(
      */
     List<Event> eventsSince(OutlierReport before) {
         List<Event> events = new ArrayList<>();
-        Map<BackendId, String> is = ejected();
-        Changes<BackendId> ejections = Changes.between(before.ejected().keySet(), is.keySet());
+        Map<BackendId, String> ejected = ejected();
+        Changes<BackendId> ejections = Changes.between(before.ejected().keySet(), ejected.keySet());
 
         ejections
                 .begun()
                 .forEach(backend -> events.add(about(backend, Event.warn("backend_ejected"))
-                        .reason("its check passes, but " + is.get(backend))));
+                        .reason("its check passes, but " + ejected.get(backend))));
         ejections
                 .ended()
                 .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
@@ -91,15 +91,15 @@ record OutlierReport(
     /**
      * Returns the suspected or ejected backends as faults for {@code outrider status}.
      *
-     * @param watchTime the present time by the monotonic clock of outlier detection
+     * @param monotonicNow the present time by the monotonic clock of outlier detection
      * @param servers gives the name that a backend has in a followed HAProxy
      */
-    List<Cause> causes(Instant now, Instant watchTime, Function<BackendId, Optional<String>> servers) {
+    List<Cause> causes(Instant now, Instant monotonicNow, Function<BackendId, Optional<String>> servers) {
         List<Cause> causes = new ArrayList<>();
 
         suspicions.forEach((backend, suspicion) -> {
             if (!(suspicion instanceof Trial trial)
-                    || watchTime.isAfter(trial.suspected().plus(WORTH_TELLING))) {
+                    || monotonicNow.isAfter(trial.suspected().plus(WORTH_TELLING))) {
                 causes.add(cause(backend, servers.apply(backend), suspicion, now));
             }
         });

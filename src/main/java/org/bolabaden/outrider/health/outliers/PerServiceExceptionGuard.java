@@ -29,13 +29,13 @@ final class PerServiceExceptionGuard {
      */
     <T> void forEach(Map<ServiceName, T> states, Instant now, BiConsumer<ServiceName, T> step) {
         reportedAt.values().removeIf(at -> now.isAfter(at.plus(BETWEEN_REPORTS)));
-        for (var all = states.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<ServiceName, T> one = all.next();
-            ServiceName service = one.getKey();
+        for (var iterator = states.entrySet().iterator(); iterator.hasNext(); ) {
+            Map.Entry<ServiceName, T> entry = iterator.next();
+            ServiceName service = entry.getKey();
             try {
-                step.accept(service, one.getValue());
+                step.accept(service, entry.getValue());
             } catch (RuntimeException bug) {
-                all.remove();
+                iterator.remove();
                 if (reportedAt.putIfAbsent(service, now) == null) {
                     events.emit(Event.error("outlier_fault")
                             .service(service.value())

@@ -69,7 +69,7 @@ final class PoolWeightTracker {
      * @param canShare true if the pool's container with Traefik's labels on this node can share its clients
      * @param copiesFillUp true if the nodes of all other copies report that theirs fills up
      */
-    record Facts(
+    record Input(
             HealthyUndrainedBackends healthy,
             Map<BackendId, OutlierState> suspicions,
             Set<BackendId> busy,
@@ -111,49 +111,49 @@ final class PoolWeightTracker {
         }
     }
 
-    void step(Facts facts, Instant now) {
-        List<Backend> weighed = weighable(facts).toList();
-        LocalQueueingEvidence found = watchQueue(facts, weighed, takeFromTraefik(facts, now), now);
-        List<ServerTrafficSample> members =
-                weighed.stream().map(backend -> member(backend, facts)).toList();
+    void step(Input input, Instant now) {
+        List<Backend> weighed = weighable(input).toList();
+        LocalQueueingEvidence evidence = watchQueue(input, weighed, takeFromTraefik(input, now), now);
+        List<ServerTrafficSample> samples =
+                weighed.stream().map(backend -> sample(backend, input)).toList();
         shares = controller.step(
-                members,
-                facts.healthy().ids().stream().filter(facts::isEjected).collect(Collectors.toSet()),
-                facts.rules(),
-                found,
+                samples,
+                input.healthy().ids().stream().filter(input::isEjected).collect(Collectors.toSet()),
+                input.rules(),
+                evidence,
                 Duration.between(steppedAt, now),
                 now.isBefore(inTraefikUntil) ? TRAEFIKS_DELAY : Duration.ZERO);
-        goesByLoad = isShared() && found.spread() != Spread.BY_WEIGHT;
+        goesByLoad = isShared() && evidence.spread() != Spread.BY_WEIGHT;
         if (goesByLoad) {
             byLoadUntil = now.plus(TRAEFIKS_DELAY.multipliedBy(5));
         }
-        if (facts.hasLabels() && isShared()) {
+        if (input.hasLabels() && isShared()) {
             sharedLatelyUntil = now.plus(READY_TO_SHARE);
-        } else if (facts.hasLabels() && weighed.stream().anyMatch(Backend::local)) {
+        } else if (input.hasLabels() && weighed.stream().anyMatch(Backend::local)) {
             // The label's router has all clients again, whatever the weights are.
             shares = new PoolWeightAdjustments(Map.of(), Optional.empty(), shares.overloaded(), shares.kept());
         }
-        several = members.size() > 1;
+        several = samples.size() > 1;
         allBusy =
-                shares.overloaded().isPresent() && (allBusy || members.stream().allMatch(ServerTrafficSample::busy));
+                shares.overloaded().isPresent() && (allBusy || samples.stream().allMatch(ServerTrafficSample::busy));
         neededAt =
-                pending.isEmpty() && isCalm() && members.stream().noneMatch(ServerTrafficSample::busy) ? neededAt : now;
+                pending.isEmpty() && isCalm() && samples.stream().noneMatch(ServerTrafficSample::busy) ? neededAt : now;
         steppedAt = now;
         pending.clear();
-        considerCountingApart(facts, now);
+        considerCountingApart(input, now);
     }
 
     /**
      * Adds Traefik's counts to the pending ones, and returns those of the local backends. A client who comes back to
      * this node's container by a hop is counted twice, and only the hop's count is taken.
      */
-    private RequestOutcomes takeFromTraefik(Facts facts, Instant now) {
-        Set<BackendId> locals = facts.healthy().service().backends().stream()
+    private RequestOutcomes takeFromTraefik(Input input, Instant now) {
+        Set<BackendId> locals = input.healthy().service().backends().stream()
                 .filter(Backend::local)
                 .map(Backend::id)
                 .collect(Collectors.toSet());
         Predicate<Set<BackendId>> mixed = some -> !Collections.disjoint(locals, some) && !locals.containsAll(some);
-        if (facts.hasLabels()
+        if (input.hasLabels()
                 && (!Collections.disjoint(locals, pending.keySet())
                         || pendingInTraefik.keySet().stream().anyMatch(mixed))) {
             ownByHopUntil = now.plus(TRAEFIKS_DELAY.multipliedBy(2));
@@ -168,7 +168,7 @@ final class PoolWeightTracker {
             inTraefikUntil = now.plus(TRAEFIKS_DELAY.multipliedBy(5));
             behindTraefik |= local;
             own = local ? own.plus(counted.getValue()) : own;
-            if (backends.size() == 1 || (mixed.test(backends) && spread(facts, now) == Spread.BY_LOAD_TOGETHER)) {
+            if (backends.size() == 1 || (mixed.test(backends) && spread(input, now) == Spread.BY_LOAD_TOGETHER)) {
                 Iterator<RequestOutcomes> parts =
                         counted.getValue().split(backends.size()).iterator();
                 backends.forEach(backend -> pending.merge(backend, parts.next(), RequestOutcomes::plus));
@@ -179,19 +179,19 @@ final class PoolWeightTracker {
     }
 
     /** Returns how the proxies are to spread the clients of a local backend that shares them. */
-    private Spread spread(Facts facts, Instant now) {
-        Service service = facts.healthy().service();
-        if (facts.hasLabels()) {
-            return service.route().orElseThrow().variants().getFirst().hopKind() == HopRouterSettings.HopKind.HEADERS
+    private Spread spread(Input input, Instant now) {
+        Service service = input.healthy().service();
+        if (input.hasLabels()) {
+            return service.route().orElseThrow().routers().getFirst().hopKind() == HopRouterSettings.HopKind.HEADERS
                     ? Spread.BY_LOAD_TOGETHER
                     : Spread.BY_LOAD;
         }
         boolean alike = service.backends().stream()
                 .allMatch(backend -> backend.url().isEmpty()
                         && backend.weight().equals(service.backends().getFirst().weight()));
-        boolean apart = isCountedApart(now) || facts.healthy().ids().stream().anyMatch(facts.suspicions()::containsKey);
+        boolean apart = isCountedApart(now) || input.healthy().ids().stream().anyMatch(input.suspicions()::containsKey);
         return behindTraefik
-                        && facts.rules().slowFloor().isPresent()
+                        && input.rules().slowFloor().isPresent()
                         && alike
                         && !apart
                         && !service.site().sticky()
@@ -199,25 +199,25 @@ final class PoolWeightTracker {
                 : Spread.BY_WEIGHT;
     }
 
-    private LocalQueueingEvidence watchQueue(Facts facts, List<Backend> weighed, RequestOutcomes own, Instant now) {
+    private LocalQueueingEvidence watchQueue(Input input, List<Backend> weighed, RequestOutcomes own, Instant now) {
         wantsRace = false;
         fillsUp = false;
-        if (!behindTraefik || facts.rules().slowFloor().isEmpty()) {
-            return LocalQueueingEvidence.UNWATCHED.with(spread(facts, now));
+        if (!behindTraefik || input.rules().slowFloor().isEmpty()) {
+            return LocalQueueingEvidence.UNWATCHED.with(spread(input, now));
         }
         boolean hasChoice =
-                weighed.stream().anyMatch(facts::prefers) && !weighed.stream().allMatch(Backend::local);
+                weighed.stream().anyMatch(input::prefers) && !weighed.stream().allMatch(Backend::local);
         if (isShared() || !hasChoice) {
             queue.interrupt(now);
         } else {
             queue.count(own, now);
         }
         fillsUp = queue.fillsUp(now);
-        if (facts.copiesFillUp()) {
-            return new LocalQueueingEvidence(LocalQueueingEvidence.Finding.NO_ROOM, "", spread(facts, now));
+        if (input.copiesFillUp()) {
+            return new LocalQueueingEvidence(LocalQueueingEvidence.Status.NO_ROOM, "", spread(input, now));
         }
-        wantsRace = queue.wantsRace(now) && ComparedLatency.canTell(facts.healthy());
-        return queue.finding(now).with(spread(facts, now));
+        wantsRace = queue.wantsRace(now) && ComparedLatency.canTell(input.healthy());
+        return queue.evidence(now).with(spread(input, now));
     }
 
     /** Returns true if the last step asks for a {@link ComparedLatency}. */
@@ -242,29 +242,29 @@ final class PoolWeightTracker {
      * Weights have no say among copies that take turns, nor beside a container with Traefik's labels that cannot share
      * its clients.
      */
-    private static Stream<Backend> weighable(Facts facts) {
-        Service service = facts.healthy().service();
-        List<Backend> up = facts.healthy().up().stream()
-                .filter(backend -> !facts.isEjected(backend.id()))
-                .filter(backend -> !facts.balancing().down().contains(backend.id()))
+    private static Stream<Backend> weighable(Input input) {
+        Service service = input.healthy().service();
+        List<Backend> up = input.healthy().up().stream()
+                .filter(backend -> !input.isEjected(backend.id()))
+                .filter(backend -> !input.balancing().down().contains(backend.id()))
                 .toList();
         boolean fixed = service.copyPolicy().takesTurns()
-                || (facts.hasLabels() && !facts.canShare() && up.stream().anyMatch(Backend::local));
+                || (input.hasLabels() && !input.canShare() && up.stream().anyMatch(Backend::local));
         return fixed && up.size() > 1 ? Stream.empty() : up.stream();
     }
 
-    private ServerTrafficSample member(Backend backend, Facts facts) {
+    private ServerTrafficSample sample(Backend backend, Input input) {
         BackendId id = backend.id();
         RequestOutcomes outcomes = pending.getOrDefault(id, RequestOutcomes.NONE);
-        boolean busy = facts.busy().contains(id);
-        boolean leftToChecks = !busy && facts.healthy().doubted().contains(id);
+        boolean busy = input.busy().contains(id);
+        boolean leftToChecks = !busy && input.healthy().doubted().contains(id);
         return new ServerTrafficSample(
                 id,
-                facts.balancing().weights().getOrDefault(id, backend.weight().value()),
-                facts.prefers(backend),
+                input.balancing().weights().getOrDefault(id, backend.weight().value()),
+                input.prefers(backend),
                 busy,
-                Optional.ofNullable(facts.suspicions().get(id))
-                        .filter(_ -> facts.rules().errors())
+                Optional.ofNullable(input.suspicions().get(id))
+                        .filter(_ -> input.rules().errors())
                         .map(OutlierState::evidence),
                 outcomes.answered(),
                 leftToChecks ? 0 : outcomes.failed(),
@@ -272,10 +272,10 @@ final class PoolWeightTracker {
                 outcomes.unanswered(),
                 outcomes.times(),
                 Math.max(
-                        0, facts.haproxy().getOrDefault(id, ResponseCounts.NONE).waiting()));
+                        0, input.haproxy().getOrDefault(id, ResponseCounts.NONE).waiting()));
     }
 
-    private void considerCountingApart(Facts facts, Instant now) {
+    private void considerCountingApart(Input input, Instant now) {
         boolean enough = pooled.responses() >= POOLED_RESPONSES;
         boolean matters = (enough && pooled.seconds() >= POOLED_SECONDS * (double) pooled.responses())
                 || (isCountedApart(now) && !isCalm());
@@ -283,8 +283,8 @@ final class PoolWeightTracker {
         boolean byLoad = now.isBefore(byLoadUntil);
         if (matters
                 && !byLoad
-                && facts.healthy().goByWeight()
-                && facts.rules().slowFloor().isPresent()) {
+                && input.healthy().goByWeight()
+                && input.rules().slowFloor().isPresent()) {
             apartUntil = now.plus(COUNTED_APART);
         }
         if (enough || byLoad || now.isAfter(pooledSince.plus(FORGOTTEN))) {

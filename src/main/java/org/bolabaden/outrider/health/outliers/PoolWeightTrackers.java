@@ -34,15 +34,15 @@ public final class PoolWeightTrackers {
     private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
 
     private final OutlierDetectionStage.Inputs inputs;
-    private final PerServiceExceptionGuard faults;
+    private final PerServiceExceptionGuard exceptionGuard;
     private final ProxyRequestCounterDeltas<BackendId> haproxy = new ProxyRequestCounterDeltas<>();
     private final Map<ServiceName, PoolWeightTracker> pools = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<ComparedLatency>> races = new HashMap<>();
     private final Set<ServiceName> refusedBeforeRestart = new HashSet<>();
     private int raceNumber;
 
-    PoolWeightTrackers(OutlierDetectionStage.Inputs inputs, PerServiceExceptionGuard faults) {
-        this.faults = faults;
+    PoolWeightTrackers(OutlierDetectionStage.Inputs inputs, PerServiceExceptionGuard exceptionGuard) {
+        this.exceptionGuard = exceptionGuard;
         this.inputs = inputs;
     }
 
@@ -60,7 +60,9 @@ public final class PoolWeightTrackers {
         });
     }
 
-    /** Takes the services whose servers refused load before Outrider's restart. Each waits from its first request on. */
+    /**
+     * Takes the services whose servers refused load before Outrider's restart. Each waits from its first request on.
+     */
     void assumeRefusals(Set<ServiceName> services) {
         refusedBeforeRestart.addAll(services);
     }
@@ -97,15 +99,15 @@ public final class PoolWeightTrackers {
         forgetRefusals(rotation);
         WeightController.Rules rules = new WeightController.Rules(
                 settings.pool().latencyWeights().map(LoadBalancingSettings.LatencyWeights::floor), settings.passive());
-        boolean untroubled = busy.isEmpty() && suspicions.isEmpty();
-        faults.forEach(pools, now, (service, pool) -> {
-            if ((all && !(untroubled && pool.mayWait(now))) || pool.isLively(now)) {
+        boolean calm = busy.isEmpty() && suspicions.isEmpty();
+        exceptionGuard.forEach(pools, now, (service, pool) -> {
+            if ((all && !(calm && pool.mayWait(now))) || pool.isLively(now)) {
                 HealthyUndrainedBackends healthy = HealthyUndrainedBackends.of(
                         Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
                 endRace(service, pool, now);
                 PoolBalancingConfig balancing = inputs.balancing().apply(healthy.service());
                 pool.step(
-                        new PoolWeightTracker.Facts(
+                        new PoolWeightTracker.Input(
                                 healthy,
                                 suspicions,
                                 busy,
@@ -155,8 +157,8 @@ public final class PoolWeightTrackers {
         }
     }
 
-    private static boolean isPool(BackendsInRotation.@Nullable Members service) {
-        return service != null && !service.exclusive();
+    private static boolean isPool(BackendsInRotation.@Nullable Pool pool) {
+        return pool != null && !pool.singlePrimary();
     }
 
     boolean anyIsLively(Instant now) {

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * @param <K> what the proxy counts by
  */
 final class ProxyRequestCounterDeltas<K> {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private Map<K, Counter> counters = Map.of();
     private Optional<Map<K, ResponseCounts>> lastReading = Optional.empty();
@@ -75,7 +75,7 @@ final class ProxyRequestCounterDeltas<K> {
                 return RequestOutcomes.NONE;
             }
             waiting.add(new Waiting(now, counts.waiting(), counts.answered()));
-            while (waiting.size() > 1 && !waiting.get(1).at().plus(TIMEOUT).isAfter(now)) {
+            while (waiting.size() > 1 && !waiting.get(1).at().plus(MAX_WAIT).isAfter(now)) {
                 waiting.removeFirst();
             }
             long min = waiting.stream().mapToLong(Waiting::requests).min().orElseThrow();

@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.weights.LocalQueueingEvidence;
-import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Finding;
+import org.bolabaden.outrider.health.weights.LocalQueueingEvidence.Status;
 
 /**
  * Tells whether requests queue at this node's copy behind Traefik. Time is an argument, and nothing here does I/O.
  *
  * <p>Traefik counts a request only when it has ended, and cannot tell a wait from a heavy page or a long poll. So long
  * times only raise a suspicion. A {@link ComparedLatency} decides: a queue also holds up Outrider's request, and the
- * same request shows whether another copy has room. Where the front page is not in the queue, or access control answers first,
- * {@link LatencyTrend} finds the queue some seconds later.
+ * same request shows whether another copy has room. Where the front page is not in the queue, or access control answers
+ * first, {@link LatencyTrend} finds the queue some seconds later.
  */
 final class RequestQueueDetector {
     private static final double SUSPICIOUS_SECONDS = 0.25;
@@ -35,10 +35,10 @@ final class RequestQueueDetector {
 
     // A node whose copy fills up at the same time has said so by then. A longer queue than those seconds cannot wait
     // for that.
-    private static final Duration COPIES_WORD = Duration.ofSeconds(3);
+    private static final Duration PEER_REPORT_DELAY = Duration.ofSeconds(3);
     private static final double URGENT_SECONDS = 1;
 
-    private final LatencyTrend times;
+    private final LatencyTrend trend;
     private Optional<Instant> suspectedSince = Optional.empty();
     private Optional<ComparedLatency> last = Optional.empty();
     private Instant racedAt = Instant.MIN;
@@ -51,12 +51,12 @@ final class RequestQueueDetector {
     private Instant brokenUntil = Instant.MIN;
 
     RequestQueueDetector(Instant since) {
-        times = new LatencyTrend(since);
+        trend = new LatencyTrend(since);
     }
 
     /** Takes what the copy has answered since the last call, while it had all clients of this node. */
     void count(RequestOutcomes outcomes, Instant now) {
-        times.add(outcomes, now);
+        trend.add(outcomes, now);
         if (suspicion(now).isEmpty()) {
             losses = 0;
             suspectedSince = Optional.empty();
@@ -67,12 +67,12 @@ final class RequestQueueDetector {
 
     /** Returns true if requests may queue at the copy, so that it has no room for another node's clients. */
     boolean fillsUp(Instant now) {
-        return suspicion(now).isPresent() && times.mayBeRaised();
+        return suspicion(now).isPresent() && trend.mayBeRaised();
     }
 
     /** Forgets the evidence, because the copy shares its clients now. */
     void interrupt(Instant now) {
-        times.interrupt(now);
+        trend.interrupt(now);
         suspectedSince = Optional.empty();
         last = Optional.empty();
         allBusy = false;
@@ -82,7 +82,7 @@ final class RequestQueueDetector {
     }
 
     private Optional<LatencyTrend.Reading> fresh(Instant now) {
-        return times.latest().filter(reading -> reading.at().plus(FRESH).isAfter(now));
+        return trend.latest().filter(reading -> reading.at().plus(FRESH).isAfter(now));
     }
 
     private Optional<LatencyTrend.Reading> suspicion(Instant now) {
@@ -99,9 +99,9 @@ final class RequestQueueDetector {
     boolean wantsRace(Instant now) {
         return suspicion(now)
                 .filter(reading -> suspectedSince
-                                .filter(since -> !now.isBefore(since.plus(COPIES_WORD)))
+                                .filter(since -> !now.isBefore(since.plus(PEER_REPORT_DELAY)))
                                 .isPresent()
-                        || reading.time() >= times.low() + URGENT_SECONDS
+                        || reading.time() >= trend.low() + URGENT_SECONDS
                         || fails(reading))
                 .filter(reading -> isUndecided()
                         || !now.isBefore(racedAt.plus(pause))
@@ -114,12 +114,12 @@ final class RequestQueueDetector {
     }
 
     void take(ComparedLatency race, Instant now) {
-        boolean slow = !race.isRefused() && Math.min(race.own(), race.copy()) > COPIES_WAIT && !times.areSteady();
+        boolean slow = !race.isRefused() && Math.min(race.own(), race.copy()) > COPIES_WAIT && !trend.areSteady();
         allBusy = slow && race.own() <= 1.3 * race.copy();
         noRoom = allBusy || (slow && !hasRoom(race));
         if (race.isLost() && !noRoom) {
             boolean refuses = race.isRefused()
-                    && times.latest().filter(RequestQueueDetector::fails).isPresent();
+                    && trend.latest().filter(RequestQueueDetector::fails).isPresent();
             pause = losses == 0 ? FIRST_PAUSE : longerPause();
             losses = refuses ? MAX_LOSSES : losses + 1;
         } else {
@@ -135,7 +135,7 @@ final class RequestQueueDetector {
         last = Optional.of(race);
         racedAt = now;
         timeAtRace = Math.max(
-                0.9 * timeAtRace, times.latest().map(LatencyTrend.Reading::time).orElse(0.0));
+                0.9 * timeAtRace, trend.latest().map(LatencyTrend.Reading::time).orElse(0.0));
     }
 
     private Duration longerPause() {
@@ -145,34 +145,34 @@ final class RequestQueueDetector {
     }
 
     private int neededLosses() {
-        return Math.min(MAX_LOSSES, MIN_LOSSES + brokenSeries + (times.jumps() ? 2 : 0));
+        return Math.min(MAX_LOSSES, MIN_LOSSES + brokenSeries + (trend.jumps() ? 2 : 0));
     }
 
     /** A front page may be much heavier than the other pages. Then it takes as long as in the race before. */
     private boolean hasRoom(ComparedLatency race) {
-        return race.copy() <= COPIES_WAIT + 2 * times.low()
+        return race.copy() <= COPIES_WAIT + 2 * trend.low()
                 || last.filter(before -> Math.abs(race.copy() / before.copy() - 1) < 0.1)
                         .isPresent();
     }
 
-    LocalQueueingEvidence finding(Instant now) {
+    LocalQueueingEvidence evidence(Instant now) {
         Optional<ComparedLatency> race =
                 last.filter(_ -> racedAt.plus(MAX_PAUSE).plus(FRESH).isAfter(now));
         if (race.isPresent() && losses >= neededLosses()) {
-            return new LocalQueueingEvidence(Finding.PROVEN, words(race.get()));
+            return new LocalQueueingEvidence(Status.PROVEN, describe(race.get()));
         }
         if (race.isPresent() && noRoom) {
-            return new LocalQueueingEvidence(Finding.NO_ROOM, "");
+            return new LocalQueueingEvidence(Status.NO_ROOM, "");
         }
         return fresh(now)
                 .filter(reading -> reading.open() >= SUSPICIOUS_OPEN)
-                .flatMap(reading -> times.risenFrom()
+                .flatMap(reading -> trend.risenFrom()
                         .map(from -> "latency rose from " + millis(from) + " to " + millis(reading.time())))
-                .map(evidence -> new LocalQueueingEvidence(Finding.PROVEN, evidence))
-                .orElse(new LocalQueueingEvidence(Finding.DOUBTED, ""));
+                .map(evidence -> new LocalQueueingEvidence(Status.PROVEN, evidence))
+                .orElse(new LocalQueueingEvidence(Status.DOUBTED, ""));
     }
 
-    private static String words(ComparedLatency race) {
+    private static String describe(ComparedLatency race) {
         return "its front page " + (race.isRefused() ? "was refused" : "took " + millis(race.own()) + " or more")
                 + ", and took " + millis(race.copy()) + " at another copy";
     }

@@ -22,7 +22,7 @@ public record SaturatedBackendAnnouncements(Supplier<Map<NodeName, Set<String>>>
         return reports.get().getOrDefault(node, Set.of()).contains(entry(service));
     }
 
-    void tell(Set<ServiceName> services) {
+    void announce(Set<ServiceName> services) {
         own.accept(services.stream().map(SaturatedBackendAnnouncements::entry).collect(Collectors.toSet()));
     }
 

@@ -27,7 +27,7 @@ final class TraefikRequestsToBackendsMapper {
     private static final Duration LAG = Duration.ofSeconds(5);
     // While Traefik's counters do not change, a backend that was taken out counts as part of its pool for this long.
     // After that, no late failures of it are expected.
-    private static final Duration MAX = Duration.ofSeconds(30);
+    private static final Duration MAX_LAG = Duration.ofSeconds(30);
 
     private final ProxyRequestCounterDeltas<String> growth = new ProxyRequestCounterDeltas<>();
     private final Map<Backend, Instant> takenOut = new HashMap<>();
@@ -60,7 +60,7 @@ final class TraefikRequestsToBackendsMapper {
             grown.forEach((name, outcomes) ->
                     services.behind(name).forEach(backends -> counted.add(new Counted(backends, outcomes))));
         }
-        takenOut.values().removeIf(since -> now.isAfter(since.plus(grown.isEmpty() ? MAX : LAG)));
+        takenOut.values().removeIf(since -> now.isAfter(since.plus(grown.isEmpty() ? MAX_LAG : LAG)));
         return counted;
     }
 
@@ -70,7 +70,7 @@ final class TraefikRequestsToBackendsMapper {
         }
         Map<BackendId, Backend> next = new HashMap<>();
         rotation.services().values().stream()
-                .flatMap(BackendsInRotation.Members::ready)
+                .flatMap(BackendsInRotation.Pool::ready)
                 .forEach(backend -> next.put(backend.id(), backend));
         ready.values().stream()
                 .filter(backend -> !next.containsKey(backend.id()))

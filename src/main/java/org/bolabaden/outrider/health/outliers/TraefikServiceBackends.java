@@ -61,17 +61,17 @@ final class TraefikServiceBackends {
                 name.substring(0, name.length() - PROVIDER.length()).split(AT, 2);
         List<String> parts = List.of(poolAndServer[0].split(":", -1));
         if (parts.size() > 1 && parts.getLast().equals("share")) {
-            return planned(parts.getFirst()).flatMap(service -> sharing(service, parts.contains("http")));
+            return planned(parts.getFirst()).flatMap(pool -> sharing(pool, parts.contains("http")));
         }
         return planned(parts.getFirst())
                 // The user's file may name a container's own service like its host.
-                .filter(service ->
-                        service.service().route().isEmpty() || !containers().containsKey(name))
-                .filter(service -> !isCountedByHaproxy(service.service(), parts))
-                .map(service -> members(service)
+                .filter(pool ->
+                        pool.service().route().isEmpty() || !containers().containsKey(name))
+                .filter(pool -> !isCountedByHaproxy(pool.service(), parts))
+                .map(pool -> backends(pool)
                         .filter(backend -> poolAndServer.length > 1
                                 ? backend.id().serverName().equals(poolAndServer[1])
-                                : isIn(parts.subList(1, parts.size()), backend, service.service()))
+                                : isIn(parts.subList(1, parts.size()), backend, pool.service()))
                         .map(Backend::id)
                         .collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());
@@ -81,22 +81,21 @@ final class TraefikServiceBackends {
      * Returns the copies that share the clients of this node's busy one; empty on the PROXY hop, where HAProxy counts
      * each.
      */
-    private Optional<Set<BackendId>> sharing(BackendsInRotation.Members service, boolean second) {
-        return service.service()
+    private Optional<Set<BackendId>> sharing(BackendsInRotation.Pool pool, boolean second) {
+        return pool.service()
                 .route()
                 .map(route ->
-                        second ? route.variants().getLast() : route.variants().getFirst())
+                        second ? route.routers().getLast() : route.routers().getFirst())
                 .filter(router -> router.hopKind() == HopRouterSettings.HopKind.HEADERS)
-                .map(_ -> members(service).map(Backend::id).collect(Collectors.toSet()))
+                .map(_ -> backends(pool).map(Backend::id).collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());
     }
 
-    private Stream<Backend> members(BackendsInRotation.Members service) {
-        return Stream.concat(
-                service.ready(), takenOut.getOrDefault(service.service().name(), List.of()).stream());
+    private Stream<Backend> backends(BackendsInRotation.Pool pool) {
+        return Stream.concat(pool.ready(), takenOut.getOrDefault(pool.service().name(), List.of()).stream());
     }
 
-    private Optional<BackendsInRotation.Members> planned(String name) {
+    private Optional<BackendsInRotation.Pool> planned(String name) {
         try {
             return Optional.ofNullable(rotation.services().get(new ServiceName(name)));
         } catch (IllegalArgumentException usersOwn) {
@@ -111,7 +110,7 @@ final class TraefikServiceBackends {
     private static boolean isCountedByHaproxy(Service service, List<String> parts) {
         return !parts.contains("http")
                 && service.route()
-                        .filter(route -> route.variants().getFirst().hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
+                        .filter(route -> route.routers().getFirst().hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
                         .isPresent();
     }
 
@@ -130,13 +129,13 @@ final class TraefikServiceBackends {
 
     private Map<String, List<BackendId>> findContainers(Map<String, List<String>> countedByRouter) {
         Map<String, List<BackendId>> found = new HashMap<>();
-        for (BackendsInRotation.Members service : rotation.services().values()) {
-            List<String> counted = service.service()
+        for (BackendsInRotation.Pool pool : rotation.services().values()) {
+            List<String> counted = pool.service()
                     .route()
                     .map(route -> countedByRouter.get(route.router()))
                     .orElse(List.of());
             for (String name : counted) {
-                service.service().backends().stream()
+                pool.service().backends().stream()
                         .filter(Backend::local)
                         .forEach(backend -> found.computeIfAbsent(name, _ -> new ArrayList<>())
                                 .add(backend.id()));

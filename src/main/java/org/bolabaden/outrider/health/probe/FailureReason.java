@@ -121,7 +121,7 @@ public record FailureReason(Kind kind, String detail) {
     }
 
     /** Returns true if the backend answered over HTTP, but not as expected. */
-    public boolean isWrongAnswer() {
+    public boolean isWrongResponse() {
         return kind.equals(Kind.STATUS) || kind.equals(Kind.BODY_MISMATCH) || kind.equals(Kind.HEADER_MISMATCH);
     }
 

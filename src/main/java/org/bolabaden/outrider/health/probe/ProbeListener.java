@@ -48,7 +48,7 @@ public interface ProbeListener {
      * Returns how soon an extra check should start after a failed one, even if the next regular check still runs.
      * Called after {@link #onResult}.
      */
-    default Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+    default Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
         return Optional.empty();
     }
 }

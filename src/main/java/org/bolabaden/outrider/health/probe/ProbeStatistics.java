@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param backends how many backends are on the schedule
  * @param inFlight how many checks have a connection open now
  * @param postponed how often a check was put off for lack of a descriptor or a process
- * @param sinceLastTurn the time since the loop's last iteration. Even an idle loop iterates each second, so a much longer time
- *     means that it hangs.
+ * @param sinceLastIteration the time since the loop's last iteration. Even an idle loop iterates each second, so a much
+ *     longer time means that it hangs.
  */
-public record ProbeStatistics(long backends, long inFlight, long postponed, Duration sinceLastTurn) {}
+public record ProbeStatistics(long backends, long inFlight, long postponed, Duration sinceLastIteration) {}

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.support.observe.ObservableValue;
  * <ul>
  *   <li>Only a {@linkplain #window few} handshakes are under way at once, so a client never waits behind many.
  *   <li>When the edge keeps a connection waiting, all requests take {@linkplain #spend turns}, with a pause of twice
- *       that wait between them. The pause halves every two seconds, and shrinks with each prompt response. A prompt edge
- *       has no pause.
+ *       that wait between them. The pause halves every two seconds, and shrinks with each prompt response. A prompt
+ *       edge has no pause.
  * </ul>
  *
  * <p>Waits are counted without the round trips and without the application's time for a page. A distant node or a
@@ -35,7 +35,7 @@ public final class TraefikProbeRateLimiter {
     private static final long MEMORY = Duration.ofSeconds(8).toNanos();
     private static final int LATE_RESPONSES_UNTIL_SLOW = 3;
     private static final int MIN_WINDOW = 2;
-    private static final int WIDEST_WINDOW = 32;
+    private static final int MAX_WINDOW = 32;
     // A handshake takes two round trips. One more place for each 10 ms of a round trip allows 50 handshakes a second.
     private static final long ROUND_TRIP_PER_PLACE = Duration.ofMillis(10).toNanos();
 
@@ -43,7 +43,7 @@ public final class TraefikProbeRateLimiter {
     private final ObservableValue<Long> lateAt;
     private double pause;
     private long pauseSince;
-    private long nextTurn;
+    private long nextSlot;
     private long roundTrip;
     private boolean unreachable;
     private long lastResponse;
@@ -57,10 +57,10 @@ public final class TraefikProbeRateLimiter {
         /** A poll of the API, or a test that needs no signature. */
         LIGHT(0.25);
 
-        private final double turns;
+        private final double slots;
 
-        Cost(double turns) {
-            this.turns = turns;
+        Cost(double slots) {
+            this.slots = slots;
         }
     }
 
@@ -69,7 +69,7 @@ public final class TraefikProbeRateLimiter {
         this.nanoTime = nanoTime;
         long longAgo = nanoTime.getAsLong() - MEMORY;
         pauseSince = longAgo;
-        nextTurn = longAgo;
+        nextSlot = longAgo;
         lastResponse = longAgo;
         lateAt = new ObservableValue<>(longAgo);
         lastTimeout = longAgo;
@@ -81,15 +81,15 @@ public final class TraefikProbeRateLimiter {
      */
     public synchronized Duration spend(Cost cost) {
         long now = nanoTime.getAsLong();
-        long share = (long) (pause(now) * cost.turns);
-        long wait = share == 0 ? 0 : Math.min(Math.max(0, nextTurn - now) + share, MAX_WAIT);
-        nextTurn = now + wait;
+        long share = (long) (pause(now) * cost.slots);
+        long wait = share == 0 ? 0 : Math.min(Math.max(0, nextSlot - now) + share, MAX_WAIT);
+        nextSlot = now + wait;
         return Duration.ofNanos(wait);
     }
 
     /** Returns how many handshakes may be under way at once. */
     public synchronized int window() {
-        return (int) Math.min(MIN_WINDOW + roundTrip / ROUND_TRIP_PER_PLACE, WIDEST_WINDOW);
+        return (int) Math.min(MIN_WINDOW + roundTrip / ROUND_TRIP_PER_PLACE, MAX_WINDOW);
     }
 
     /** Returns the nanoseconds that the last connect has taken. */
@@ -150,10 +150,10 @@ public final class TraefikProbeRateLimiter {
 
     /** Returns true if the edge answers late or not at all, which explains a request that got no response. */
     public synchronized boolean isBehind() {
-        return answersLate() || speed() == TraefikResponsiveness.STALLED;
+        return answersLate() || responsiveness() == TraefikResponsiveness.STALLED;
     }
 
-    public synchronized TraefikResponsiveness speed() {
+    public synchronized TraefikResponsiveness responsiveness() {
         if (answersLate() && lateResponses >= LATE_RESPONSES_UNTIL_SLOW) {
             return TraefikResponsiveness.SLOW;
         }

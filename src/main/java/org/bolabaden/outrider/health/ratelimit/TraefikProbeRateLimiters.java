@@ -59,7 +59,7 @@ public final class TraefikProbeRateLimiters {
     /** Returns the nodes whose Traefik is slow. */
     public Set<NodeName> slow() {
         return byNode.keySet().stream()
-                .filter(node -> of(node).speed() == TraefikResponsiveness.SLOW)
+                .filter(node -> of(node).responsiveness() == TraefikResponsiveness.SLOW)
                 .collect(Collectors.toSet());
     }
 }

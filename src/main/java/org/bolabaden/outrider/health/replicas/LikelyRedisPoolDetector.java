@@ -65,14 +65,15 @@ public final class LikelyRedisPoolDetector {
         boolean evident = hasName(service) && hasPort(service);
         return serving(service)
                 .flatMap(backend -> redisCheck(backend)
-                        .map(own -> asking(own.common(), own))
-                        .or(() -> evident ? Optional.of(asking(backend.check())) : Optional.empty())
+                        .map(own -> roleCheck(own.common(), own))
+                        .or(() -> evident ? Optional.of(roleCheck(backend.check())) : Optional.empty())
                         .map(backend::with)
                         .stream())
                 .toList();
     }
 
-    private static HealthCheckDefinition asking(HealthCheckDefinition.Common common, HealthCheckDefinition.Redis own) {
+    private static HealthCheckDefinition roleCheck(
+            HealthCheckDefinition.Common common, HealthCheckDefinition.Redis own) {
         return new HealthCheckDefinition.Redis(
                 common,
                 Optional.of(HealthCheckDefinition.Redis.Role.PRIMARY),
@@ -81,7 +82,7 @@ public final class LikelyRedisPoolDetector {
                 own.tls());
     }
 
-    private static HealthCheckDefinition asking(HealthCheckDefinition other) {
+    private static HealthCheckDefinition roleCheck(HealthCheckDefinition other) {
         return new HealthCheckDefinition.Redis(
                 new HealthCheckDefinition.Common(other.schedule()),
                 Optional.of(HealthCheckDefinition.Redis.Role.PRIMARY),

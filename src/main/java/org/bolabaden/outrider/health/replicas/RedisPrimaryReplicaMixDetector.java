@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
  */
 public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsProvider {
 
-    private static final ServiceName ASKING = new ServiceName("role.outrider.invalid");
+    private static final ServiceName PROBE_SERVICE = new ServiceName("role.outrider.invalid");
 
     // Roles seldom change. A replica is asked sooner, so that the cause ends soon after it has become independent.
     private static final Duration USUAL_PAUSE = Duration.ofMinutes(5);
@@ -38,7 +38,7 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
 
     private final Supplier<Registry> written;
     private final Function<Backend, CompletionStage<ProbeResult>> prober;
-    private volatile Map<BackendId, Member> members = Map.of();
+    private volatile Map<BackendId, Server> servers = Map.of();
 
     private enum Role {
         UNKNOWN,
@@ -47,14 +47,14 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
     }
 
     /** One backend of a pool. The probe engine's thread writes its fields. */
-    private static final class Member {
+    private static final class Server {
         private final Backend backend;
         private final Service service;
         private volatile Role role = Role.UNKNOWN;
-        private volatile Instant askedAt = Instant.MIN;
+        private volatile Instant probedAt = Instant.MIN;
         private volatile boolean hasFailed;
 
-        Member(Backend backend, Service service) {
+        Server(Backend backend, Service service) {
             this.backend = backend;
             this.service = service;
         }
@@ -62,7 +62,7 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
         /** A server that was down may have come back in another role. */
         boolean isDue(Instant now) {
             Duration pause = hasFailed || role == Role.REPLICA ? SHORT_PAUSE : USUAL_PAUSE;
-            return Duration.between(askedAt, now).abs().compareTo(pause) >= 0;
+            return Duration.between(probedAt, now).abs().compareTo(pause) >= 0;
         }
     }
 
@@ -84,52 +84,52 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
     }
 
     void follow() {
-        Map<BackendId, Member> next = new HashMap<>();
+        Map<BackendId, Server> next = new HashMap<>();
         for (Service service : written.get().services().values()) {
             for (Backend backend : LikelyRedisPoolDetector.askable(service)) {
-                Member known = members.get(backend.id());
+                Server known = servers.get(backend.id());
                 next.put(
                         backend.id(),
-                        known != null && known.service.equals(service) ? known : new Member(backend, service));
+                        known != null && known.service.equals(service) ? known : new Server(backend, service));
             }
         }
-        members = next;
+        servers = next;
     }
 
     /** Takes the result of a backend's own check. Never blocks. */
     public void checked(Backend backend, ProbeResult result) {
-        Member member = members.get(backend.id());
-        if (member == null) {
+        Server server = servers.get(backend.id());
+        if (server == null) {
             return;
         }
         if (result.failure().filter(FailureReason::isStandby).isPresent()) {
-            member.role = Role.UNKNOWN;
+            server.role = Role.UNKNOWN;
         }
         if (!result.passed()) {
-            member.hasFailed = true;
-        } else if (member.isDue(result.at())) {
-            member.askedAt = result.at();
-            member.hasFailed = false;
-            var _ = prober.apply(member.backend.of(ASKING, member.backend.check()))
-                    .thenAccept(response -> answered(member, response));
+            server.hasFailed = true;
+        } else if (server.isDue(result.at())) {
+            server.probedAt = result.at();
+            server.hasFailed = false;
+            var _ = prober.apply(server.backend.of(PROBE_SERVICE, server.backend.check()))
+                    .thenAccept(roleResult -> answered(server, roleResult));
         }
     }
 
-    private static void answered(Member member, ProbeResult response) {
-        if (response.passed()) {
-            member.role = Role.PRIMARY;
-        } else if (response.failure().map(FailureReason::detail).equals(Optional.of("is_replica"))) {
-            member.role = Role.REPLICA;
+    private static void answered(Server server, ProbeResult result) {
+        if (result.passed()) {
+            server.role = Role.PRIMARY;
+        } else if (result.failure().map(FailureReason::detail).equals(Optional.of("is_replica"))) {
+            server.role = Role.REPLICA;
         }
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        Map<BackendId, Member> all = members;
+        Map<BackendId, Server> all = servers;
         return all.values().stream()
-                .filter(member -> member.role == Role.REPLICA)
+                .filter(server -> server.role == Role.REPLICA)
                 .collect(Collectors.toMap(
-                        member -> member.service.name(), member -> member.service, (first, _) -> first))
+                        server -> server.service.name(), server -> server.service, (first, _) -> first))
                 .values()
                 .stream()
                 .flatMap(service -> cause(service, all, now).stream())
@@ -137,7 +137,7 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
     }
 
     /** A pool of replicas alone is meant for reading, and has no fault. */
-    private static Optional<Cause> cause(Service service, Map<BackendId, Member> all, Instant now) {
+    private static Optional<Cause> cause(Service service, Map<BackendId, Server> all, Instant now) {
         return first(Role.PRIMARY, service, all)
                 .flatMap(primary -> first(Role.REPLICA, service, all)
                         .map(replica -> Cause.ofService(
@@ -154,11 +154,11 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
                                 now)));
     }
 
-    private static Optional<Backend> first(Role role, Service service, Map<BackendId, Member> all) {
+    private static Optional<Backend> first(Role role, Service service, Map<BackendId, Server> all) {
         return service.backends().stream()
                 .filter(backend -> {
-                    Member member = all.get(backend.id());
-                    return member != null && member.role == role;
+                    Server server = all.get(backend.id());
+                    return server != null && server.role == role;
                 })
                 .findFirst();
     }

@@ -20,7 +20,9 @@ public final class PrimaryEvents {
 
     private PrimaryEvents() {}
 
-    /** Returns the events for a failover or conflict that an observation began or ended, before a decision is in force. */
+    /**
+     * Returns the events for a failover or conflict that an observation began or ended, before a decision is in force.
+     */
     public static List<Event> seen(PrimaryTracker.Step step) {
         PrimaryState after = step.after();
         ServiceName service = after.tracked().service();
@@ -29,7 +31,7 @@ public final class PrimaryEvents {
         List<Event> events = new ArrayList<>();
         if (is.isPresent() && !is.equals(was) && !sameBeginning(was, is)) {
             first(is)
-                    .filter(one -> one.kind() != Kind.OFFERED)
+                    .filter(first -> first.kind() != Kind.OFFERED)
                     .ifPresent(first -> events.add(about(
                                     Event.info("failover_started"),
                                     service,
@@ -55,8 +57,8 @@ public final class PrimaryEvents {
     }
 
     private static Optional<Failover.Step> first(Optional<Failover> failover) {
-        return failover.filter(one -> !one.steps().isEmpty())
-                .map(one -> one.steps().getFirst());
+        return failover.filter(known -> !known.steps().isEmpty())
+                .map(known -> known.steps().getFirst());
     }
 
     /** Returns why the failover ended without a new primary, if it did so in this step. */
@@ -110,13 +112,14 @@ public final class PrimaryEvents {
 
     /** Returns the time from the first sign of the failover to the offer of the new primary. */
     private static Optional<Duration> took(FailoverHistory history) {
-        Optional<Failover> current = history.current().filter(one -> one.from().isPresent());
-        return current.flatMap(one -> one.at(Kind.OFFERED))
+        Optional<Failover> current =
+                history.current().filter(known -> known.from().isPresent());
+        return current.flatMap(known -> known.at(Kind.OFFERED))
                 .flatMap(offered -> first(current).map(step -> Duration.between(step.at(), offered)))
                 .filter(time -> !time.isNegative());
     }
 
     private static Event about(Event event, ServiceName service, Optional<Endpoint> backend) {
-        return backend.map(one -> event.service(service).backend(one)).orElseGet(() -> event.service(service));
+        return backend.map(address -> event.service(service).backend(address)).orElseGet(() -> event.service(service));
     }
 }

@@ -86,77 +86,81 @@ public record PrimaryStatus(
             BackendId backend, boolean up, String role, Optional<Endpoint> of, Optional<String> reason) {}
 
     static PrimaryStatus of(
-            PrimaryState detector,
+            PrimaryState primaryState,
             List<RedisConnectionStatus> sentinels,
             List<RedisConnectionStatus> servers,
             Map<Endpoint, Optional<MinReplicas>> minReplicas) {
-        TrackedService tracked = detector.tracked();
+        TrackedService tracked = primaryState.tracked();
         return new PrimaryStatus(
                 tracked.service(),
-                switch (detector) {
+                switch (primaryState) {
                     case SentinelPrimaryState state -> "sentinel";
                     case RolePrimaryState byRole -> "role";
                     case StaticPrimaryState byHand -> "by hand";
                 },
                 Optional.of(tracked.master()).filter(name -> !name.isEmpty()),
-                detector.primary(),
-                detector instanceof SentinelPrimaryState state ? sentinels(state, sentinels) : List.of(),
-                servers(detector, servers),
-                detector.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
-                detector.history().all());
+                primaryState.primary(),
+                primaryState instanceof SentinelPrimaryState state ? sentinels(state, sentinels) : List.of(),
+                servers(primaryState, servers),
+                primaryState.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
+                primaryState.history().all());
     }
 
-    private static List<OfSentinel> sentinels(SentinelPrimaryState state, List<RedisConnectionStatus> reached) {
-        return reached.stream()
-                .filter(one -> one.services().contains(state.tracked().service()))
+    private static List<OfSentinel> sentinels(SentinelPrimaryState state, List<RedisConnectionStatus> connections) {
+        return connections.stream()
+                .filter(connection ->
+                        connection.services().contains(state.tracked().service()))
                 .sorted(Comparator.comparing(RedisConnectionStatus::address))
-                .map(one -> sentinel(one, one.id().map(id -> state.heard().get(id))))
+                .map(connection -> sentinel(
+                        connection, connection.id().map(id -> state.heard().get(id))))
                 .toList();
     }
 
-    private static OfSentinel sentinel(RedisConnectionStatus reach, Optional<Sentinel> known) {
+    private static OfSentinel sentinel(RedisConnectionStatus connection, Optional<Sentinel> known) {
         // If one Sentinel is reached at two addresses, show its view only at the address that the tracker uses.
-        Optional<Sentinel> heard = known.filter(one -> one.address().equals(reach.address()));
+        Optional<Sentinel> heard = known.filter(sentinel -> sentinel.address().equals(connection.address()));
         return new OfSentinel(
-                reach.address(),
-                reach.id(),
-                reach.up(),
-                reach.since(),
-                heard.map(one -> one.reply().address()),
-                heard.map(one -> one.reply().epoch()),
+                connection.address(),
+                connection.id(),
+                connection.up(),
+                connection.since(),
+                heard.map(sentinel -> sentinel.reply().address()),
+                heard.map(sentinel -> sentinel.reply().epoch()),
                 heard.flatMap(Sentinel::tilt).isPresent(),
-                reach.reason());
+                connection.reason());
     }
 
-    private static List<OfServer> servers(PrimaryState detector, List<RedisConnectionStatus> reached) {
+    private static List<OfServer> servers(PrimaryState primaryState, List<RedisConnectionStatus> connections) {
         Set<Endpoint> asked = new HashSet<>();
         List<OfServer> all = new ArrayList<>();
         Optional<LastRoleReplies> roles =
-                switch (detector) {
+                switch (primaryState) {
                     case SentinelPrimaryState state ->
                         Optional.of(state.reports().roles());
                     case RolePrimaryState byRole -> Optional.of(byRole.roles());
                     case StaticPrimaryState byHand -> Optional.empty();
                 };
-        reached.stream()
-                .filter(one -> one.services().contains(detector.tracked().service()))
-                .filter(one -> asked.add(one.address()))
+        connections.stream()
+                .filter(connection ->
+                        connection.services().contains(primaryState.tracked().service()))
+                .filter(connection -> asked.add(connection.address()))
                 .sorted(Comparator.comparing(RedisConnectionStatus::address))
-                .forEach(one -> Optional.ofNullable(detector.tracked().listed().get(one.address()))
-                        .ifPresent(backend ->
-                                all.add(server(backend, one, roles.flatMap(said -> said.last(one.address()))))));
+                .forEach(connection -> Optional.ofNullable(
+                                primaryState.tracked().listed().get(connection.address()))
+                        .ifPresent(backend -> all.add(server(
+                                backend, connection, roles.flatMap(replies -> replies.last(connection.address()))))));
         return all;
     }
 
-    private static OfServer server(BackendId backend, RedisConnectionStatus reach, Optional<RedisRole> said) {
+    private static OfServer server(BackendId backend, RedisConnectionStatus connection, Optional<RedisRole> lastRole) {
         String role =
-                switch (said.orElse(null)) {
+                switch (lastRole.orElse(null)) {
                     case null -> "unknown";
                     case RedisRole.Master master -> "master";
                     case RedisRole.Replica replica -> "replica";
                 };
-        Optional<Endpoint> of = said.flatMap(
-                one -> one instanceof RedisRole.Replica replica ? Optional.of(replica.of()) : Optional.empty());
-        return new OfServer(backend, reach.up(), role, of, reach.reason());
+        Optional<Endpoint> of = lastRole.flatMap(reported ->
+                reported instanceof RedisRole.Replica replica ? Optional.of(replica.of()) : Optional.empty());
+        return new OfServer(backend, connection.up(), role, of, connection.reason());
     }
 }

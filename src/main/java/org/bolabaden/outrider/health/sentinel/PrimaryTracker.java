@@ -35,43 +35,43 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds one {@link PrimaryState} for each service that has a primary. Safe for use by several threads. */
 public final class PrimaryTracker {
-    private final Map<ServiceName, SavedPrimary> remembered;
-    private volatile Map<ServiceName, PrimaryState> finders = Map.of();
+    private final Map<ServiceName, SavedPrimary> saved;
+    private volatile Map<ServiceName, PrimaryState> states = Map.of();
 
     /**
      * Creates a tracker without services.
      *
-     * @param memory the decisions from before a restart
+     * @param stateFile the decisions from before a restart
      */
-    public PrimaryTracker(PrimaryStateFile memory) {
-        this.remembered = new HashMap<>(memory.services());
+    public PrimaryTracker(PrimaryStateFile stateFile) {
+        this.saved = new HashMap<>(stateFile.services());
     }
 
     /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
-    public synchronized void follow(Collection<SinglePrimaryService> watches, Instant now) {
+    public synchronized void follow(Collection<SinglePrimaryService> services, Instant now) {
         Map<ServiceName, PrimaryState> next = new HashMap<>();
-        for (SinglePrimaryService service : watches) {
-            next.put(service.service(), follow(service, finders.get(service.service()), now));
+        for (SinglePrimaryService service : services) {
+            next.put(service.service(), follow(service, states.get(service.service()), now));
         }
-        finders = Map.copyOf(next);
-        remembered.clear();
+        states = Map.copyOf(next);
+        saved.clear();
     }
 
     private PrimaryState follow(SinglePrimaryService service, @Nullable PrimaryState before, Instant now) {
         return switch (service.source()) {
             case PrimaryDetectionMethod.Sentinels sentinels -> {
                 TrackedService tracked = TrackedService.of(service, sentinels.settings());
-                SavedPrimary old = remembered(service.service(), SavedPrimary.bySentinels(tracked.master()));
+                SavedPrimary old = saved(service.service(), SavedPrimary.bySentinels(tracked.master()));
                 yield before instanceof SentinelPrimaryState known
                         ? known.following(tracked)
-                        : SentinelPrimaryState.begin(tracked, old.lastDecision(), old.timeline(), now);
+                        : SentinelPrimaryState.begin(tracked, old.lastDecision(), old.history(), now);
             }
             case PrimaryDetectionMethod.ByRole _ -> {
                 TrackedService tracked = withoutSentinels(service);
-                SavedPrimary old = remembered(service.service(), SavedPrimary.BY_ROLE);
+                SavedPrimary old = saved(service.service(), SavedPrimary.BY_ROLE);
                 yield before instanceof RolePrimaryState known
                         ? known.following(tracked)
-                        : RolePrimaryState.begin(tracked, old.lastDecision(), old.timeline(), now);
+                        : RolePrimaryState.begin(tracked, old.lastDecision(), old.history(), now);
             }
             case PrimaryDetectionMethod.Named named ->
                 new StaticPrimaryState(
@@ -88,8 +88,8 @@ public final class PrimaryTracker {
         return new TrackedService(service.service(), "", List.of(), service.listed(), Optional.empty());
     }
 
-    private SavedPrimary remembered(ServiceName service, String source) {
-        return Optional.ofNullable(remembered.get(service))
+    private SavedPrimary saved(ServiceName service, String source) {
+        return Optional.ofNullable(saved.get(service))
                 .filter(old -> old.source().equals(source))
                 .orElseGet(() -> new SavedPrimary(service, source, LastPrimaryDecision.NONE, List.of()));
     }
@@ -114,27 +114,27 @@ public final class PrimaryTracker {
     }
 
     private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryState> change) {
-        PrimaryState before = finders.get(service);
+        PrimaryState before = states.get(service);
         if (before == null) {
             return Optional.empty();
         }
         PrimaryState after = change.apply(before);
-        Map<ServiceName, PrimaryState> next = new HashMap<>(finders);
+        Map<ServiceName, PrimaryState> next = new HashMap<>(states);
         next.put(service, after);
-        finders = Map.copyOf(next);
+        states = Map.copyOf(next);
         return Optional.of(new Step(before, after));
     }
 
     /** Returns the present state of all states. */
     public Snapshot snapshot() {
-        return new Snapshot(finders);
+        return new Snapshot(states);
     }
 
     /** One service's state before and after an observation. */
     public record Step(PrimaryState before, PrimaryState after) {
         /**
-         * Returns true if the observation changed something to act on: the saved decision, the primary in use, or whether
-         * the servers need fast polling.
+         * Returns true if the observation changed something to act on: the saved decision, the primary in use, or
+         * whether the servers need fast polling.
          */
         public boolean matters() {
             return !before.lastDecision().equals(after.lastDecision())
@@ -145,32 +145,32 @@ public final class PrimaryTracker {
     }
 
     /** The states of all services with a primary, at one moment. */
-    public record Snapshot(Map<ServiceName, PrimaryState> finders) {
+    public record Snapshot(Map<ServiceName, PrimaryState> states) {
         public Snapshot {
-            finders = Map.copyOf(finders);
+            states = Map.copyOf(states);
         }
 
         public Set<ServiceName> services() {
-            return finders.keySet();
+            return states.keySet();
         }
 
         /** Returns the events for the primaries that changed since the earlier snapshot. */
         public List<Event> since(Snapshot before) {
-            return finders.entrySet().stream()
+            return states.entrySet().stream()
                     .flatMap(entry ->
-                            PrimaryEvents.published(before.finders().get(entry.getKey()), entry.getValue()).stream())
+                            PrimaryEvents.published(before.states().get(entry.getKey()), entry.getValue()).stream())
                     .toList();
         }
 
         public Map<ServiceName, Primary> primaries() {
             Map<ServiceName, Primary> all = new HashMap<>();
-            finders.forEach((service, state) -> all.put(service, state.primary()));
+            states.forEach((service, state) -> all.put(service, state.primary()));
             return Map.copyOf(all);
         }
 
         /** Returns the services whose primary may change soon. */
         public Set<ServiceName> urgent() {
-            return finders.entrySet().stream()
+            return states.entrySet().stream()
                     .filter(entry -> entry.getValue().urgent())
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toUnmodifiableSet());
@@ -179,7 +179,7 @@ public final class PrimaryTracker {
         /** Returns the address of each offered primary, and whether it must be asked five times a second. */
         public Map<Endpoint, Boolean> offered() {
             Map<Endpoint, Boolean> all = new HashMap<>();
-            finders.values()
+            states.values()
                     .forEach(state -> state.offeredAt()
                             .ifPresent(primary -> all.merge(primary, state.needsCloseWatch(), Boolean::logicalOr)));
             return all;
@@ -195,24 +195,24 @@ public final class PrimaryTracker {
             List<RedisConnectionStatus> servers = connector.servers();
             Map<Endpoint, Optional<MinReplicas>> minReplicas = connector.minReplicas();
             Map<ServiceName, PrimaryStatus> all = new HashMap<>();
-            finders.forEach(
+            states.forEach(
                     (service, state) -> all.put(service, PrimaryStatus.of(state, sentinels, servers, minReplicas)));
             return Map.copyOf(all);
         }
 
         /** Returns what the next failover depends on, for each service with Sentinels. */
         List<FailoverReadiness> readiness(SentinelConnector connector) {
-            return finders.values().stream()
-                    .flatMap(state -> state instanceof SentinelPrimaryState tracker
-                            ? Stream.of(FailoverReadiness.of(tracker, connector))
+            return states.values().stream()
+                    .flatMap(state -> state instanceof SentinelPrimaryState sentinelState
+                            ? Stream.of(FailoverReadiness.of(sentinelState, connector))
                             : Stream.empty())
                     .toList();
         }
 
         /** Returns the decisions that must survive a restart. */
-        public PrimaryStateFile memory() {
+        public PrimaryStateFile toStateFile() {
             Map<ServiceName, SavedPrimary> all = new HashMap<>();
-            finders.forEach((service, state) -> {
+            states.forEach((service, state) -> {
                 if (!(state instanceof StaticPrimaryState)) {
                     all.put(service, SavedPrimary.of(state));
                 }

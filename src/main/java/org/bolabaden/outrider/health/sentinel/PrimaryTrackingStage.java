@@ -45,17 +45,17 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Keeps track of the primary of each service that has one. Observations are processed on the event loop, where they cost
- * microseconds. The resulting decisions come into force on the stage's own thread, which never waits for the disk. That
- * thread always takes the latest state of everything, so no queue can fill.
+ * Keeps track of the primary of each service that has one. Observations are processed on the event loop, where they
+ * cost microseconds. The resulting decisions come into force on the stage's own thread, which never waits for the disk.
+ * That thread always takes the latest state of everything, so no queue can fill.
  */
 public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private static final Duration CALM = Duration.ofSeconds(1);
     // Longer than the second between two rounds of responses, so that no tick meets one of them.
     private static final Duration QUIET = Duration.ofMillis(1_300);
     private static final Duration URGENT = Duration.ofMillis(100);
-    private static final Duration MAX_TURN = Duration.ofMinutes(1);
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
     private final SentinelConnector connector;
     private final Path file;
@@ -70,7 +70,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final PrimaryWarnings warnings = new PrimaryWarnings();
     private final RedisDataLossDetector dataLoss = new RedisDataLossDetector();
     private final FailoverRiskDiagnostics failovers = new FailoverRiskDiagnostics();
-    private volatile List<SinglePrimaryService> watches = List.of();
+    private volatile List<SinglePrimaryService> trackedServices = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
     private final OutboundAddressPolicy addresses;
     private final Runnable whenChanged;
@@ -81,11 +81,13 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private volatile PrimaryStateFile written;
     private Instant writtenAt = Instant.EPOCH;
     private final FailureReportingStateWriter stateWriter;
-    private Attention attention = new Attention(List.of(), Set.of(), Map.of());
+    private Polling polling = new Polling(List.of(), Set.of(), Map.of());
 
     /** The services whose servers the connector asks, and which of them it asks more often. */
-    private record Attention(
-            Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {}
+    private record Polling(
+            Collection<SinglePrimaryService> trackedServices,
+            Set<ServiceName> urgent,
+            Map<Endpoint, Boolean> offered) {}
 
     /**
      * Creates the stage and loads the saved decisions; {@link #start} begins the work.
@@ -114,10 +116,10 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         // After an unexpected exception, the present primaries stay in force and the loop goes on.
         this.worker = new PeriodicWorker(
                 "primaries",
-                MAX_TURN,
+                MAX_ITERATION,
                 CALM,
-                TIMEOUT,
-                this::turn,
+                STOP_TIMEOUT,
+                this::iterate,
                 bug -> events.emit(Event.error("primaries_fault").reason(String.valueOf(bug))));
     }
 
@@ -146,8 +148,8 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
 
     /** Replaces the set of services whose primaries are tracked. */
     void follow(List<SinglePrimaryService> services) {
-        watches = List.copyOf(services);
-        tracker.follow(watches, clock.instant());
+        trackedServices = List.copyOf(services);
+        tracker.follow(trackedServices, clock.instant());
         publish();
         worker.wake();
     }
@@ -170,7 +172,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
      * @return false: nothing is saved, because the service has no primary or the registry names it
      */
     public boolean forget(ServiceName service) {
-        if (!tracker.snapshot().memory().services().containsKey(service)) {
+        if (!tracker.snapshot().toStateFile().services().containsKey(service)) {
             return false;
         }
         events.emit(Event.info("primary_forgotten")
@@ -182,7 +184,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     }
 
     /** Processes one observation of a Sentinel or Redis server. Never blocks; any thread may call it. */
-    public void heard(SentinelObservationMessage message) {
+    public void observe(SentinelObservationMessage message) {
         quietFrom.put(message.service(), Deadline.after(QUIET));
         if (!(message.observation() instanceof SentinelObservation.Viewed
                 || message.observation() instanceof SentinelObservation.Answered)) {
@@ -206,7 +208,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
      * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
      */
     public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
-        heard(new SentinelObservationMessage(service, new SentinelObservation.Noted(at, kind, detail)));
+        observe(new SentinelObservationMessage(service, new SentinelObservation.Noted(at, kind, detail)));
     }
 
     /** Returns the primary in force for each service that has one. */
@@ -277,22 +279,22 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
             ServiceName service, Predicate<BackendId> leaving, boolean forced, Consumer<String> unsafe)
             throws InterruptedException {
         synchronized (moving) {
-            Optional<SinglePrimaryService> watch = watches.stream()
-                    .filter(one ->
-                            one.service().equals(service) && one.source() instanceof PrimaryDetectionMethod.Sentinels)
+            Optional<SinglePrimaryService> tracked = trackedServices.stream()
+                    .filter(candidate -> candidate.service().equals(service)
+                            && candidate.source() instanceof PrimaryDetectionMethod.Sentinels)
                     .findFirst();
-            if (watch.isEmpty()) {
+            if (tracked.isEmpty()) {
                 return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels are configured for " + service);
             }
-            Optional<Endpoint> old = offeredAt(watch.get(), leaving);
+            Optional<Endpoint> old = offeredAt(tracked.get(), leaving);
             if (old.isEmpty()) {
                 return Optional.empty();
             }
             return new PrimarySwitchover(
                             connector,
-                            watch.get(),
+                            tracked.get(),
                             old.get(),
-                            () -> offeredAt(watch.get(), any -> true),
+                            () -> offeredAt(tracked.get(), any -> true),
                             events,
                             unsafe)
                     .run(forced);
@@ -329,7 +331,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return quiet == null || quiet.hasPassed();
     }
 
-    private Duration turn() {
+    private Duration iterate() {
         Instant now = clock.instant();
         Set<ServiceName> services = tracker.snapshot().services();
         quietFrom.keySet().retainAll(services);
@@ -338,9 +340,9 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .forEach(service -> accept(
                         new SentinelObservationMessage(service, new SentinelObservation.Ticked(clock.instant()))));
         publish();
-        warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
-        dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);
-        failovers.look(inForce.readiness(connector), now);
+        warnings.check(inForce, connector.minReplicas(), now).forEach(events::emit);
+        dataLoss.check(inForce, connector.infos(), now).forEach(events::emit);
+        failovers.check(inForce.readiness(connector), now);
         if (isAtRest()) {
             worker.mayRest();
         }
@@ -367,10 +369,10 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
             if (!before.primaries().equals(next.primaries())) {
                 whenChanged.run();
             }
-            configure(new Attention(watches, next.urgent(), next.offered()));
-            PrimaryStateFile memory = next.memory();
-            if (!memory.equals(written)) {
-                disk.submit(() -> write(memory));
+            configure(new Polling(trackedServices, next.urgent(), next.offered()));
+            PrimaryStateFile saved = next.toStateFile();
+            if (!saved.equals(written)) {
+                disk.submit(() -> write(saved));
             }
         }
     }
@@ -398,10 +400,10 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         }
     }
 
-    private void configure(Attention next) {
-        if (!next.equals(attention)) {
-            attention = next;
-            connector.follow(next.watches(), next.urgent(), next.offered());
+    private void configure(Polling next) {
+        if (!next.equals(polling)) {
+            polling = next;
+            connector.follow(next.trackedServices(), next.urgent(), next.offered());
         }
     }
 

@@ -37,38 +37,38 @@ public final class PrimaryWarnings {
     private final FaultTracker<ServiceName> minReplicasReported = new FaultTracker<>();
 
     /** A present fault, with the event that reports it once it has lasted for {@code limit}. */
-    private record Wrong(Duration limit, Event event) {}
+    private record Fault(Duration limit, Event event) {}
 
     /**
      * Returns the warnings that are due now.
      *
      * @param minReplicas how many replicas each offered primary needs to take a write, by address
      */
-    public List<Event> look(
+    public List<Event> check(
             PrimaryTracker.Snapshot snapshot, Map<Endpoint, Optional<MinReplicas>> minReplicas, Instant now) {
         List<Event> events = new ArrayList<>();
-        Map<List<Object>, Wrong> problems = new HashMap<>();
+        Map<List<Object>, Fault> faults = new HashMap<>();
         minReplicasReported.retain(snapshot.services());
-        snapshot.finders().forEach((service, state) -> {
+        snapshot.states().forEach((service, state) -> {
             if (state.primary() instanceof Primary.Unknown unknown) {
                 Event event = Event.warn("primary_unknown").service(service).reason(unknown.reason());
-                problems.put(List.of("unknown", service), new Wrong(UNKNOWN, event));
+                faults.put(List.of("unknown", service), new Fault(UNKNOWN, event));
             }
             minReplicas(service, state, minReplicas).ifPresent(events::add);
-            if (state instanceof SentinelPrimaryState tracker) {
-                quorum(service, tracker, now, problems).ifPresent(events::add);
-                disagreements(service, tracker, problems);
-                if (tracker.refusesTheNamed() && tracker.ruling() instanceof FailoverDecision.Keep keep) {
-                    problems.put(List.of("refused", service), new Wrong(DISAGREES, notFollowed(service, keep)));
+            if (state instanceof SentinelPrimaryState sentinelState) {
+                quorum(service, sentinelState, now, faults).ifPresent(events::add);
+                disagreements(service, sentinelState, faults);
+                if (sentinelState.refusesTheNamed() && sentinelState.decision() instanceof FailoverDecision.Keep keep) {
+                    faults.put(List.of("refused", service), new Fault(DISAGREES, notFollowed(service, keep)));
                 }
             }
         });
-        since.keySet().retainAll(problems.keySet());
-        reported.retain(problems.keySet());
-        problems.forEach((topic, one) -> {
+        since.keySet().retainAll(faults.keySet());
+        reported.retain(faults.keySet());
+        faults.forEach((topic, fault) -> {
             Instant first = since.computeIfAbsent(topic, begins -> now);
-            if (!first.plus(one.limit()).isAfter(now) && reported.begins(topic)) {
-                events.add(one.event());
+            if (!first.plus(fault.limit()).isAfter(now) && reported.begins(topic)) {
+                events.add(fault.event());
             }
         });
         return events;
@@ -88,13 +88,13 @@ public final class PrimaryWarnings {
 
     /** Notes a missing majority of the Sentinels, and returns an event when the majority is back. */
     private Optional<Event> quorum(
-            ServiceName service, SentinelPrimaryState state, Instant now, Map<List<Object>, Wrong> problems) {
+            ServiceName service, SentinelPrimaryState state, Instant now, Map<List<Object>, Fault> faults) {
         List<Object> topic = List.of("quorum", service);
         if (!state.majorityAt().plus(NO_QUORUM).isAfter(now)) {
             Event event = Event.warn("sentinel_no_quorum")
                     .service(service)
-                    .reason(state.ruling().reason());
-            problems.put(topic, new Wrong(Duration.ZERO, event));
+                    .reason(state.decision().reason());
+            faults.put(topic, new Fault(Duration.ZERO, event));
             return Optional.empty();
         }
         return reported.isPresent(topic)
@@ -106,14 +106,14 @@ public final class PrimaryWarnings {
 
     /** Notes each counted Sentinel that names another primary, or a later epoch, than the majority does. */
     private static void disagreements(
-            ServiceName service, SentinelPrimaryState state, Map<List<Object>, Wrong> problems) {
+            ServiceName service, SentinelPrimaryState state, Map<List<Object>, Fault> faults) {
         Map<SentinelId, Sentinel> sentinels = new HashMap<>(state.heard());
-        sentinels.keySet().retainAll(state.roster().members());
+        sentinels.keySet().retainAll(state.quorum().members());
         Map<Map.Entry<Endpoint, Epoch>, Long> counts = sentinels.values().stream()
                 .map(Sentinel::reply)
                 .collect(Collectors.groupingBy(
                         reply -> Map.entry(reply.address(), reply.epoch()), Collectors.counting()));
-        counts.values().removeIf(count -> count < state.roster().majority());
+        counts.values().removeIf(count -> count < state.quorum().majority());
         counts.keySet()
                 .forEach(agreed -> sentinels.forEach((id, sentinel) -> {
                     if (!sentinel.reply().names(agreed.getKey())
@@ -123,7 +123,7 @@ public final class PrimaryWarnings {
                                 .backend(sentinel.address())
                                 .reason("sentinel " + id
                                         + " names another primary or a later epoch than the majority does");
-                        problems.put(List.of("dissent", service, id, sentinel.address()), new Wrong(DISAGREES, event));
+                        faults.put(List.of("dissent", service, id, sentinel.address()), new Fault(DISAGREES, event));
                     }
                 }));
     }

@@ -31,15 +31,15 @@ final class RedisDataLossDetector {
     private record Seen(Endpoint primary, RedisInfoReply info) {}
 
     /** Compares each primary with its last report, and returns the new restart and persistence events. */
-    List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryInfo> facts, Instant now) {
+    List<Event> check(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryInfo> infos, Instant now) {
         seen.keySet().retainAll(snapshot.services());
         warned.retain(snapshot.services());
         losses.keySet().retainAll(snapshot.services());
         losses.values().removeIf(loss -> loss.at().plus(SHOWN).isBefore(now));
         List<Event> events = new ArrayList<>();
-        snapshot.finders()
+        snapshot.states()
                 .forEach((service, state) -> state.offeredAt().ifPresent(primary -> {
-                    PrimaryInfo known = facts.getOrDefault(primary, PrimaryInfo.NONE);
+                    PrimaryInfo known = infos.getOrDefault(primary, PrimaryInfo.NONE);
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
                             .ifPresent(events::add);

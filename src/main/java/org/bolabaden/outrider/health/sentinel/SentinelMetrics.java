@@ -61,7 +61,8 @@ public final class SentinelMetrics {
         Map<Tags, Integer> up = new HashMap<>();
         sentinels
                 .get()
-                .forEach(one -> up.merge(Tags.of("sentinel", one.address().toString()), one.up() ? 1 : 0, Math::min));
+                .forEach(connection -> up.merge(
+                        Tags.of("sentinel", connection.address().toString()), connection.up() ? 1 : 0, Math::min));
         return up;
     }
 
@@ -69,7 +70,7 @@ public final class SentinelMetrics {
         Map<Tags, Integer> offered = new HashMap<>();
         primaries
                 .get()
-                .finders()
+                .states()
                 .forEach((service, state) -> state.offeredAt()
                         .ifPresent(
                                 address -> offered.put(master(service, state).and("address", address.toString()), 1)));
@@ -79,7 +80,7 @@ public final class SentinelMetrics {
     /** Counts the switches by master. If two services track one master, the first by name stands for both. */
     private Map<Tags, Long> switched() {
         Map<Tags, Long> counts = new HashMap<>();
-        new TreeMap<>(primaries.get().finders()).forEach((service, state) -> {
+        new TreeMap<>(primaries.get().states()).forEach((service, state) -> {
             for (String result : List.of(OFFERED, WITHHELD, ABANDONED)) {
                 LongAdder count = switches.get(List.of(service.value(), result));
                 counts.putIfAbsent(master(service, state).and("result", result), count == null ? 0 : count.sum());

@@ -79,7 +79,7 @@ public final class DatabaseRoleCheckRecognizer {
             return false;
         }
         return result.failure()
-                .filter(reason -> (reason.isWrongAnswer() && mayDeclineWith(result.status()))
+                .filter(reason -> (reason.isWrongResponse() && mayDeclineWith(result.status()))
                         || reason.kind().equals(FailureReason.Kind.UNEXPECTED)
                         || reason.detail().equals("is_replica")
                         || reason.detail().equals("is_primary"))
@@ -101,7 +101,7 @@ public final class DatabaseRoleCheckRecognizer {
     static boolean isPostgres(Backend backend, Optional<HaproxyServerReport> report) {
         int port = backend.address().port();
         boolean patroni = (backend.check() instanceof HealthCheckDefinition.Http http && asksPatroni(http))
-                || report.filter(one -> one.request() == HaproxyServerReport.Question.PATRONI)
+                || report.filter(reported -> reported.purpose() == HaproxyServerReport.Purpose.PATRONI)
                         .isPresent();
         return port == POSTGRES_PORT || (patroni && port / 100 != 33);
     }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Finds the services in which HAProxy's own check chooses by role. It has no effects, and is not thread-safe.
  *
- * <p>Where a check {@linkplain HaproxyServerReport.Question#PERHAPS_ROLE may ask for anything}, the first clear sight
+ * <p>Where a check {@linkplain HaproxyServerReport.Purpose#PERHAPS_ROLE may ask for anything}, the first clear sight
  * decides. One server that passes beside others that decline is a primary. Several that pass are a pool, such as
  * Galera, which stays one when its servers fail.
  */
@@ -40,21 +40,21 @@ final class PrimaryStandbyServiceDetector {
         severalSince.keySet().retainAll(names);
         primaries.clear();
         for (Service service : services) {
-            Map<HaproxyServerReport.Answer, List<Endpoint>> responses = new EnumMap<>(HaproxyServerReport.Answer.class);
+            Map<HaproxyServerReport.Outcome, List<Endpoint>> outcomes =
+                    new EnumMap<>(HaproxyServerReport.Outcome.class);
             for (Backend backend : service.backends()) {
                 HaproxyServerReport report = reports.get(backend.id());
                 if (report != null) {
-                    responses
-                            .computeIfAbsent(report.response(), _ -> new ArrayList<>())
+                    outcomes.computeIfAbsent(report.outcome(), _ -> new ArrayList<>())
                             .add(backend.address());
                 }
             }
-            judge(service.name(), responses, now);
+            judge(service.name(), outcomes, now);
         }
     }
 
-    private void judge(ServiceName service, Map<HaproxyServerReport.Answer, List<Endpoint>> responses, Instant now) {
-        List<Endpoint> passing = responses.getOrDefault(HaproxyServerReport.Answer.PASSED, List.of());
+    private void judge(ServiceName service, Map<HaproxyServerReport.Outcome, List<Endpoint>> outcomes, Instant now) {
+        List<Endpoint> passing = outcomes.getOrDefault(HaproxyServerReport.Outcome.PASSED, List.of());
         if (passing.size() > 1) {
             if (!byRole.containsKey(service)
                     || now.isAfter(
@@ -65,8 +65,8 @@ final class PrimaryStandbyServiceDetector {
         }
         severalSince.remove(service);
         if (passing.size() == 1
-                && responses.containsKey(HaproxyServerReport.Answer.DECLINED)
-                && !responses.containsKey(HaproxyServerReport.Answer.PENDING)) {
+                && outcomes.containsKey(HaproxyServerReport.Outcome.DECLINED)
+                && !outcomes.containsKey(HaproxyServerReport.Outcome.PENDING)) {
             byRole.putIfAbsent(service, true);
         }
         if (byRole.getOrDefault(service, false)) {
@@ -79,7 +79,7 @@ final class PrimaryStandbyServiceDetector {
      * replicas.
      */
     boolean asksRole(Backend backend, HaproxyServerReport report) {
-        return switch (report.request()) {
+        return switch (report.purpose()) {
             case HEALTH -> false;
             case ROLE, PATRONI -> true;
             case PERHAPS_ROLE ->

@@ -34,7 +34,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
     private final Function<BackendId, Optional<BackendHealth>> health;
     private final Function<Backend, CompletionStage<ProbeResult>> prober;
     private final ProbeListener listener;
-    private final PrimaryStandbyServiceDetector pools = new PrimaryStandbyServiceDetector();
+    private final PrimaryStandbyServiceDetector detector = new PrimaryStandbyServiceDetector();
     private final Map<BackendId, Instant> portTriedAt = new HashMap<>();
     private final Set<BackendId> portClosed = ConcurrentHashMap.newKeySet();
     private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
@@ -60,7 +60,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         fall = running.settings().healthChecks().consecutiveFailures();
         services = running.registry().services().values().stream()
                 .filter(service -> service.backends().size() > 1
-                        && !service.isExclusive()
+                        && !service.hasSingleActiveBackend()
                         && service.readsOf().isEmpty()
                         && service.route().isEmpty())
                 .collect(Collectors.toMap(Service::name, service -> service));
@@ -71,7 +71,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
     /** Takes what HAProxy says of its servers now. */
     public synchronized void reported(Map<BackendId, HaproxyServerReport> all, Instant now) {
         reports = all;
-        pools.observe(services.values(), all, now);
+        detector.observe(services.values(), all, now);
     }
 
     @Override
@@ -111,7 +111,8 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         boolean aboutHealth = DatabaseRoleCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
         if (!DatabaseRoleCheckRecognizer.byFiles(service)
                 .orElseGet(() -> !aboutHealth
-                        && report.filter(one -> pools.asksRole(backend, one)).isPresent())) {
+                        && report.filter(reported -> detector.asksRole(backend, reported))
+                                .isPresent())) {
             return Optional.empty();
         }
         boolean declinesOurs = DatabaseRoleCheckRecognizer.declines(backend.check(), result);
@@ -137,8 +138,9 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         int failures = known.state() instanceof BackendHealth.State.Falling falling ? falling.failures() : 0;
         return failures + 1 >= fall
                 && service.backends().stream()
-                        .flatMap(one -> health.apply(one.id()).stream())
-                        .anyMatch(one -> one.verdict().alive() && !one.verdict().adopted());
+                        .flatMap(other -> health.apply(other.id()).stream())
+                        .anyMatch(otherHealth -> otherHealth.verdict().alive()
+                                && !otherHealth.verdict().adopted());
     }
 
     private boolean isPortClosed(Backend backend, Instant now) {
@@ -164,7 +166,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
     }
 
     @Override
-    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        return listener.oneMore(backend, failed);
+    public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+        return listener.extraCheck(backend, failed);
     }
 }

@@ -142,14 +142,14 @@ public record BackendHealth(
      *
      * @param thresholds how many checks in a row change a verdict
      * @param flap how flapping is damped; empty if it is not
-     * @param guarded whether unanswered checks count only when the network is known to work
-     * @param credit how much a failure of this check counts
+     * @param isolationGuard whether unanswered checks count only when the network is known to work
+     * @param policy how much a failure of this check counts
      */
     record Rules(
             RiseFallThresholds thresholds,
             Optional<FlapDamping> flap,
-            boolean guarded,
-            NeverPassedCheckPolicy credit) {}
+            boolean isolationGuard,
+            NeverPassedCheckPolicy policy) {}
 
     /**
      * Counts the changes of a backend's verdict.
@@ -212,7 +212,7 @@ public record BackendHealth(
     }
 
     /** The HTTP status of the last check; 0: none. */
-    public int answer() {
+    public int lastStatus() {
         return last.map(ProbeResult::status).orElse(0);
     }
 
@@ -246,13 +246,15 @@ public record BackendHealth(
         if (result.failure().filter(FailureReason::isAbsence).isPresent()) {
             return moved(new State.Absent(), Optional.empty(), result, finished, rules);
         }
-        if (served && rules.credit().excuses(result)) {
+        if (served && rules.policy().excuses(result)) {
             return moved(state.excused(rules.thresholds()), Optional.empty(), result, finished, rules);
         }
         boolean stillSilent = state instanceof State.Busy && BusyBackendDetector.isLate(result);
         State next = stillSilent ? new State.Down() : state.next(result.passed(), rules.thresholds());
         Optional<TimeoutStreak> streak = Optional.empty();
-        if (rules.guarded() && state.status() == BackendVerdict.Status.UP && ReachabilityEvidence.silent(result)) {
+        if (rules.isolationGuard()
+                && state.status() == BackendVerdict.Status.UP
+                && ReachabilityEvidence.silent(result)) {
             TimeoutStreak silent = silence.orElseGet(() -> TimeoutStreak.begun(finished, verdict));
             if (next.status() == BackendVerdict.Status.DOWN) {
                 TimeoutStreak.Weight weight = silent.weight(result.at());
@@ -273,7 +275,7 @@ public record BackendHealth(
      * Returns the backend's health after another host answered. A suspected backend goes down or is cleared; for any
      * other, the evidence is kept until its streak of failures is judged.
      */
-    BackendHealth heard(ReachabilityEvidence evidence, Instant now, Rules rules) {
+    BackendHealth afterEvidence(ReachabilityEvidence evidence, Instant now, Rules rules) {
         if (silence.isEmpty() || last.isEmpty()) {
             return this;
         }
@@ -312,7 +314,7 @@ public record BackendHealth(
         BackendVerdict judged = new BackendVerdictRules(this, next, flapped, result, rules).at(now);
         judged = judged.at(address(result, judged));
         Transitions counted = transitions.and(verdict.status(), judged.status());
-        boolean credited = rules.credit().proven();
+        boolean credited = rules.policy().proven();
         boolean serves = next.status() == BackendVerdict.Status.UP || (served && !credited);
         return new BackendHealth(next, judged, Optional.of(result), counted, measured, flapped, streak, serves);
     }

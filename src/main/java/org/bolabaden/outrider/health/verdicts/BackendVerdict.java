@@ -81,7 +81,7 @@ public record BackendVerdict(
     /** Returns true if the backend is down although it answers its check. */
     public boolean answersWrongly() {
         return status == Status.DOWN
-                && evidence.lastFailure().filter(FailureReason::isWrongAnswer).isPresent();
+                && evidence.lastFailure().filter(FailureReason::isWrongResponse).isPresent();
     }
 
     /** Returns true if the backend's checks pass: it is up, or only held. */

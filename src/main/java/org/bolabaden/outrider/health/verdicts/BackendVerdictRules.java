@@ -106,7 +106,7 @@ record BackendVerdictRules(
     }
 
     private BackendVerdict unpassed(Instant now) {
-        String why = lastFailure().map(rules.credit()::remedy).orElse("");
+        String why = lastFailure().map(rules.policy()::remedy).orElse("");
         return verdict(
                 Status.UP,
                 now,
@@ -138,7 +138,7 @@ record BackendVerdictRules(
     private String failure() {
         return lastFailure().map(Object::toString).orElse("failed")
                 + result.details()
-                        .said()
+                        .output()
                         .filter(line -> !line.isEmpty())
                         .map(line -> " (" + line + ")")
                         .orElse("");
@@ -154,7 +154,7 @@ record BackendVerdictRules(
         if (flap.heldDown()) {
             reason += "; it is flapping (" + penalty(now) + "), so that it stays out even when its checks pass";
         }
-        boolean doubtful = before.served() && !rules.credit().proven();
+        boolean doubtful = before.served() && !rules.policy().proven();
         return verdict(
                 Status.DOWN, now, reason, doubtful ? HealthVerdictReason.NEVER_PASSED : HealthVerdictReason.FALL, fall);
     }

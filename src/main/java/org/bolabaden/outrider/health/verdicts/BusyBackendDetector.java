@@ -35,22 +35,22 @@ final class BusyBackendDetector {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     // Beside a prompt peer, a busy backend may be silent for this long. Traefik's counters are read every two seconds.
     private static final Duration SILENCE = Duration.ofSeconds(3);
-    private static final int PEERS_ASKED = 4;
+    private static final int MAX_PEERS_PROBED = 4;
 
-    private final BusyBackendProber checks;
+    private final BusyBackendProber prober;
     private final InstantSource clock;
     private final Map<BackendId, BackendHealth> health;
-    private final Map<BackendId, Answer> responses = new ConcurrentHashMap<>();
+    private final Map<BackendId, SignOfLife> signsOfLife = new ConcurrentHashMap<>();
     // When each backend last passed a check with a long timeout within seconds.
     private final Map<BackendId, Instant> queuedAt = new ConcurrentHashMap<>();
     private final Set<BackendId> awaited = ConcurrentHashMap.newKeySet();
     private final ObservableValue<Set<BackendId>> busy = new ObservableValue<>(Set.of());
     private final Map<BackendId, Timeouts> timeouts = new HashMap<>();
-    private final Map<BackendId, Instant> asked = new HashMap<>();
+    private final Map<BackendId, Instant> probedAt = new HashMap<>();
     private Map<ServiceName, List<Backend>> pools = Map.of();
 
     /** A sign of life, which was given between these two times. */
-    private record Answer(Instant after, Instant seen) {}
+    private record SignOfLife(Instant after, Instant seen) {}
 
     /** When the first and the latest of a backend's timed-out checks in a row began. */
     private record Timeouts(Instant first, Instant latest) {}
@@ -61,8 +61,8 @@ final class BusyBackendDetector {
         UNKNOWN
     }
 
-    BusyBackendDetector(BusyBackendProber checks, InstantSource clock, Map<BackendId, BackendHealth> health) {
-        this.checks = checks;
+    BusyBackendDetector(BusyBackendProber prober, InstantSource clock, Map<BackendId, BackendHealth> health) {
+        this.prober = prober;
         this.clock = clock;
         this.health = health;
     }
@@ -77,7 +77,7 @@ final class BusyBackendDetector {
                 .filter(backend -> backend.weight().value() > 0
                         && !unpooled.contains(backend.id().service()))
                 .collect(Collectors.groupingBy(backend -> backend.id().service()));
-        Stream.of(responses, queuedAt, timeouts, asked)
+        Stream.of(signsOfLife, queuedAt, timeouts, probedAt)
                 .forEach(known -> known.keySet().retainAll(health.keySet()));
         busy.set(busy.get().stream().filter(health::containsKey).collect(Collectors.toUnmodifiableSet()));
     }
@@ -92,9 +92,9 @@ final class BusyBackendDetector {
 
     private void noteLife(BackendId backend, Instant after) {
         // Of two sources, the slower must not hide what the faster has seen.
-        responses.merge(
+        signsOfLife.merge(
                 backend,
-                new Answer(after, clock.instant()),
+                new SignOfLife(after, clock.instant()),
                 (old, next) -> old.after().isAfter(after) && !old.seen().isAfter(next.seen()) ? old : next);
     }
 
@@ -112,7 +112,7 @@ final class BusyBackendDetector {
     /** Returns the backend's health after a check, which is {@code judged} unless its pool's load says otherwise. */
     BackendHealth review(Backend backend, BackendHealth before, BackendHealth judged, ProbeResult result, Instant now) {
         BackendId id = backend.id();
-        asked.remove(id);
+        probedAt.remove(id);
         BackendHealth after = judged;
         if (result.failure().filter(FailureReason::isTimeout).isPresent()) {
             after = timedOut(backend, before, judged, result, now);
@@ -148,7 +148,7 @@ final class BusyBackendDetector {
                 peers(backend).map(peer -> pace(peer, earlier.latest(), now)).collect(Collectors.toSet());
         boolean spared = peers.contains(Pace.PROMPT) || (!serves && peers.contains(Pace.UNKNOWN));
         if (isLate(result) && (serves || peers.equals(Set.of(Pace.SLOW)))) {
-            ask(backend, earlier.latest(), now);
+            probe(backend, earlier.latest(), now);
         }
         if (judged.state() instanceof State.Falling && !(before.state() instanceof State.Busy)) {
             return judged;
@@ -196,16 +196,16 @@ final class BusyBackendDetector {
     }
 
     private boolean showsLife(BackendId backend, Timeouts earlier, Duration within, Instant now) {
-        Answer last = responses.get(backend);
+        SignOfLife last = signsOfLife.get(backend);
         return last != null
                 && last.after().isAfter(earlier.first())
                 && !last.seen().isAfter(clock.instant())
                 && (last.after().isAfter(earlier.latest()) || last.seen().isAfter(now.minus(within)));
     }
 
-    private void ask(Backend backend, Instant since, Instant now) {
+    private void probe(Backend backend, Instant since, Instant now) {
         if (awaited.add(backend.id())) {
-            var _ = checks.passesWithin(backend, TIMEOUT).whenComplete((passed, _) -> {
+            var _ = prober.passesWithin(backend, TIMEOUT).whenComplete((passed, _) -> {
                 if (Boolean.TRUE.equals(passed)) {
                     noteLife(backend.id(), now);
                     if (clock.instant().isBefore(now.plus(SILENCE))) {
@@ -218,11 +218,11 @@ final class BusyBackendDetector {
         if (peers(backend).noneMatch(peer -> pace(peer, since, now) == Pace.PROMPT)
                 && !showsLife(backend.id(), new Timeouts(since, since), SILENCE, now)) {
             for (Backend peer : peers(backend)
-                    .filter(one -> pace(one, since, now) == Pace.UNKNOWN)
-                    .limit(PEERS_ASKED)
+                    .filter(other -> pace(other, since, now) == Pace.UNKNOWN)
+                    .limit(MAX_PEERS_PROBED)
                     .toList()) {
-                if (checks.soon(peer)) {
-                    asked.putIfAbsent(peer.id(), now);
+                if (prober.soon(peer)) {
+                    probedAt.putIfAbsent(peer.id(), now);
                 }
             }
         }
@@ -256,9 +256,9 @@ final class BusyBackendDetector {
         }
         double limit = Math.max(
                 3 * known.latency().nanos(), peer.check().schedule().timeout().toNanos() / 5.0);
-        Instant askedAt = asked.get(peer.id());
-        if (askedAt != null) {
-            return now.isAfter(askedAt.plusNanos((long) limit)) ? Pace.SLOW : Pace.PROMPT;
+        Instant at = probedAt.get(peer.id());
+        if (at != null) {
+            return now.isAfter(at.plusNanos((long) limit)) ? Pace.SLOW : Pace.PROMPT;
         }
         if (last.at().isBefore(since)) {
             return Pace.UNKNOWN;

@@ -29,9 +29,9 @@ public final class HealthEvents {
         Status from = change.before().status();
         Status to = change.after().status();
         if (from == to) {
-            boolean news = change.after().rule() == HealthVerdictReason.NEVER_PASSED
+            boolean isNew = change.after().rule() == HealthVerdictReason.NEVER_PASSED
                     && change.before().rule() != HealthVerdictReason.NEVER_PASSED;
-            return news ? Optional.of(event(Event.warn("check_never_passed"), change, from)) : Optional.empty();
+            return isNew ? Optional.of(event(Event.warn("check_never_passed"), change, from)) : Optional.empty();
         }
         return switch (to) {
             case UP -> Optional.of(event(Event.info("backend_up"), change, from));

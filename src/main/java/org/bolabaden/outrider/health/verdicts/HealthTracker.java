@@ -39,9 +39,9 @@ import org.bolabaden.outrider.support.observe.MemoizedResult;
 /**
  * Keeps the health of every backend that the registry lists, and tells one listener of every change of a verdict.
  *
- * <p>Results arrive on the probe loop's thread, one at a time; responses of witnesses and {@link #replace} may come from
- * others, and wait for each other. Readers see each backend whole and never wait: all of them swap immutable values in
- * a concurrent map.
+ * <p>Results arrive on the probe loop's thread, one at a time; responses of witnesses and {@link #replace} may come
+ * from others, and wait for each other. Readers see each backend whole and never wait: all of them swap immutable
+ * values in a concurrent map.
  */
 public final class HealthTracker implements ProbeListener, Stage {
     private static final int OTHERS = 4;
@@ -51,17 +51,17 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final Consumer<BackendVerdictChange> listener;
     private final ReachabilityCheck reachability;
     private final ReducedCheckFrequencyPolicy pacing;
-    private final NodeIsolationDetector watch;
-    private final BusyBackendDetector busyWatch;
+    private final NodeIsolationDetector isolationDetector;
+    private final BusyBackendDetector busyDetector;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
     private final AtomicLong statusChanges = new AtomicLong();
     private final MemoizedResult<AllBackendsHealthSummary> summary = new MemoizedResult<>();
     private Map<BackendId, Backend> listed = Map.of();
     // The checks that have passed for at least one backend of their service, and the backends for which they passed.
-    private final Set<Asked> passed = new HashSet<>();
+    private final Set<ServiceCheck> passed = new HashSet<>();
     private final Set<BackendId> passing = new HashSet<>();
-    private volatile Judgement judgement;
+    private volatile Settings settings;
     private volatile boolean flapWritten;
     private volatile Set<BackendId> checkedByUsersHaproxy = Set.of();
 
@@ -69,29 +69,29 @@ public final class HealthTracker implements ProbeListener, Stage {
      * The settings by which verdicts are made and checks are paced.
      *
      * @param thresholds how many checks in a row change a verdict
-     * @param cadence how soon the next check comes
+     * @param interval how soon the next check comes
      * @param flap how flapping is damped; empty if it is not
-     * @param guarded whether the isolation guard is on
+     * @param isolationGuard whether the isolation guard is on
      */
-    public record Judgement(
+    public record Settings(
             RiseFallThresholds thresholds,
-            CheckInterval cadence,
+            CheckInterval interval,
             Optional<HealthCheckDampingSettings.FlapDamping> flap,
-            boolean guarded) {
-        public static Judgement of(NodeSettings.HealthChecks settings) {
-            HealthCheckDampingSettings rules = settings.judgement();
-            return new Judgement(
-                    new RiseFallThresholds(settings.consecutiveFailures(), settings.recovery()),
-                    new CheckInterval(settings.fastInterval(), settings.jitter(), rules.slowPace()),
+            boolean isolationGuard) {
+        public static Settings of(NodeSettings.HealthChecks healthChecks) {
+            HealthCheckDampingSettings rules = healthChecks.damping();
+            return new Settings(
+                    new RiseFallThresholds(healthChecks.consecutiveFailures(), healthChecks.recovery()),
+                    new CheckInterval(healthChecks.fastInterval(), healthChecks.jitter(), rules.slowPace()),
                     rules.flap(),
                     rules.isolation().isPresent());
         }
     }
 
     /** A check, and the service whose backends it checks. */
-    private record Asked(ServiceName service, HealthCheckDefinition check) {
-        static Asked of(Backend backend) {
-            return new Asked(backend.id().service(), backend.check());
+    private record ServiceCheck(ServiceName service, HealthCheckDefinition check) {
+        static ServiceCheck of(Backend backend) {
+            return new ServiceCheck(backend.id().service(), backend.check());
         }
     }
 
@@ -104,21 +104,21 @@ public final class HealthTracker implements ProbeListener, Stage {
      * @param reachability finds out whether other hosts can be reached
      */
     public HealthTracker(
-            Judgement judgement,
+            Settings settings,
             InstantSource clock,
             DoubleSupplier random,
             Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability,
             ReducedCheckFrequencyPolicy pacing,
-            BusyBackendProber extra) {
-        this.judgement = judgement;
+            BusyBackendProber prober) {
+        this.settings = settings;
         this.clock = clock;
         this.random = random;
         this.listener = listener;
         this.reachability = reachability;
         this.pacing = pacing;
-        this.busyWatch = new BusyBackendDetector(extra, clock, health);
-        this.watch = new NodeIsolationDetector(reachability);
+        this.busyDetector = new BusyBackendDetector(prober, clock, health);
+        this.isolationDetector = new NodeIsolationDetector(reachability);
     }
 
     /** Sets the backends that are judged. Those that stay keep their health; new ones start unverified. */
@@ -132,15 +132,15 @@ public final class HealthTracker implements ProbeListener, Stage {
             next.put(backend.id(), backend);
             health.computeIfAbsent(backend.id(), id -> BackendHealth.unverified(clock.instant()));
         }
-        passing.removeIf(id -> !isAskedAsBefore(id, next));
-        if (!listed.keySet().stream().allMatch(id -> isAskedAsBefore(id, next))) {
-            passed.retainAll(backends.stream().map(Asked::of).collect(Collectors.toSet()));
+        passing.removeIf(id -> !isCheckedAsBefore(id, next));
+        if (!listed.keySet().stream().allMatch(id -> isCheckedAsBefore(id, next))) {
+            passed.retainAll(backends.stream().map(ServiceCheck::of).collect(Collectors.toSet()));
         }
         listed = next;
         health.keySet().retainAll(next.keySet());
         statusChanges.incrementAndGet();
-        busyWatch.replace(backends, unpooled);
-        watch.retain(next.keySet(), clock.instant());
+        busyDetector.replace(backends, unpooled);
+        isolationDetector.retain(next.keySet(), clock.instant());
     }
 
     /**
@@ -151,17 +151,17 @@ public final class HealthTracker implements ProbeListener, Stage {
      */
     public synchronized boolean adopt(Map<BackendId, InetAddress> serving) {
         boolean any = false;
-        for (Map.Entry<BackendId, InetAddress> one : serving.entrySet()) {
-            BackendHealth before = health.get(one.getKey());
+        for (Map.Entry<BackendId, InetAddress> entry : serving.entrySet()) {
+            BackendHealth before = health.get(entry.getKey());
             any |= before != null
-                    && (before.state() instanceof State.Unverified || isInDoubt(one.getKey(), before))
-                    && health.replace(one.getKey(), before, BackendHealth.adopted(clock.instant(), one.getValue()));
+                    && (before.state() instanceof State.Unverified || isInDoubt(entry.getKey(), before))
+                    && health.replace(entry.getKey(), before, BackendHealth.adopted(clock.instant(), entry.getValue()));
         }
         statusChanges.incrementAndGet();
         return any;
     }
 
-    private boolean isAskedAsBefore(BackendId id, Map<BackendId, Backend> next) {
+    private boolean isCheckedAsBefore(BackendId id, Map<BackendId, Backend> next) {
         Backend before = listed.get(id);
         Backend after = next.get(id);
         return before != null && after != null && before.check().equals(after.check());
@@ -172,21 +172,21 @@ public final class HealthTracker implements ProbeListener, Stage {
         Backend backend = listed.get(id);
         return backend != null
                 && health.state().status() == BackendVerdict.Status.DOWN
-                && health.last().filter(failureWeight(backend)::excuses).isPresent();
+                && health.last().filter(failurePolicy(backend)::excuses).isPresent();
     }
 
-    private NeverPassedCheckPolicy failureWeight(Backend backend) {
-        return new NeverPassedCheckPolicy(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
+    private NeverPassedCheckPolicy failurePolicy(Backend backend) {
+        return new NeverPassedCheckPolicy(passed.contains(ServiceCheck.of(backend)), Optional.of(backend.check()));
     }
 
     /** In a hand-written haproxy.cfg, {@code fall} and {@code rise} are the damping that the user has chosen. */
-    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, NeverPassedCheckPolicy weight) {
+    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, NeverPassedCheckPolicy policy) {
         boolean damped = flapWritten || (backend.followed().isEmpty() && !checkedByUsersHaproxy.contains(backend.id()));
         return new BackendHealth.Rules(
-                judgement.thresholds(),
-                damped ? judgement.flap() : Optional.empty(),
-                judgement.guarded() && elsewhere,
-                weight);
+                settings.thresholds(),
+                damped ? settings.flap() : Optional.empty(),
+                settings.isolationGuard() && elsewhere,
+                policy);
     }
 
     /** Sets the backends that have a health check in a hand-written haproxy.cfg. */
@@ -196,22 +196,22 @@ public final class HealthTracker implements ProbeListener, Stage {
 
     @Override
     public void configure(Configuration running) {
-        flapWritten = running.settings().healthChecks().judgement().flapWritten();
-        configure(Judgement.of(running.settings().healthChecks()));
+        flapWritten = running.settings().healthChecks().damping().flapWritten();
+        configure(Settings.of(running.settings().healthChecks()));
         replace(
                 running.registry().backends(),
                 running.registry().services().values().stream()
-                        .filter(service ->
-                                service.isExclusive() || service.copyPolicy().takesTurns())
+                        .filter(service -> service.hasSingleActiveBackend()
+                                || service.copyPolicy().takesTurns())
                         .map(Service::name)
                         .collect(Collectors.toSet()));
     }
 
     /** Uses these settings for verdicts from the next check on. */
-    public synchronized void configure(Judgement next) {
-        judgement = next;
-        if (!next.guarded()) {
-            watch.off(clock.instant());
+    public synchronized void configure(Settings next) {
+        settings = next;
+        if (!next.isolationGuard()) {
+            isolationDetector.off(clock.instant());
         }
     }
 
@@ -225,33 +225,33 @@ public final class HealthTracker implements ProbeListener, Stage {
             return interval;
         }
         if (isOvertaken(backend, result, known)) {
-            return judgement.cadence().delay(known.state(), Duration.ZERO, interval, random.getAsDouble());
+            return settings.interval().delay(known.state(), Duration.ZERO, interval, random.getAsDouble());
         }
         Instant now = clock.instant();
         // Whether the backend is remote matters only while some backend does not answer, so nearly all results skip
         // that lookup.
-        boolean matters = watch.waits() || ReachabilityEvidence.silent(result);
-        boolean elsewhere = judgement.guarded() && matters && elsewhere(backend, result, known);
-        if (elsewhere && watch.waits()) {
+        boolean matters = isolationDetector.waits() || ReachabilityEvidence.silent(result);
+        boolean elsewhere = settings.isolationGuard() && matters && elsewhere(backend, result, known);
+        if (elsewhere && isolationDetector.waits()) {
             ReachabilityEvidence.of(id.endpoint().host(), result, now).ifPresent(this::onReachable);
         }
         // The evidence just recorded may have changed this very backend's health, so it is read again.
         BackendHealth before = elsewhere ? health.getOrDefault(id, known) : known;
         if (result.passed() && passing.size() < listed.size() && passing.add(id)) {
-            passed.add(Asked.of(backend));
+            passed.add(ServiceCheck.of(backend));
         }
-        NeverPassedCheckPolicy weight = result.passed() ? NeverPassedCheckPolicy.FULL : failureWeight(backend);
-        BackendHealth after = busyWatch.review(
-                backend, before, before.after(result, now, rules(backend, elsewhere, weight)), result, now);
+        NeverPassedCheckPolicy policy = result.passed() ? NeverPassedCheckPolicy.FULL : failurePolicy(backend);
+        BackendHealth after = busyDetector.review(
+                backend, before, before.after(result, now, rules(backend, elsewhere, policy)), result, now);
         put(backend, before, after);
         if (elsewhere && (after.failedWithoutEvidence() || before.failedWithoutEvidence())) {
-            watch.judged(id, after, now, this::hosts);
+            isolationDetector.judged(id, after, now, this::hosts);
         }
         boolean up = after.state() instanceof State.Up;
         Duration lasting = up ? Duration.ZERO : Duration.between(after.verdict().since(), now);
         double chance = random.getAsDouble();
-        Duration own = judgement.cadence().delay(after.state(), lasting, interval, chance);
-        Duration usual = up ? judgement.cadence().shared(own, result.at(), interval, listed.size()) : own;
+        Duration own = settings.interval().delay(after.state(), lasting, interval, chance);
+        Duration usual = up ? settings.interval().shared(own, result.at(), interval, listed.size()) : own;
         if (after.state() instanceof State.Falling
                 && result.failure()
                         .filter(reason -> reason.kind().equals(FailureReason.Kind.REFUSED))
@@ -261,7 +261,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         }
         return after.settled()
                 .flatMap(status -> pacing.pace(id, status))
-                .map(seldom -> judgement.cadence().seldom(seldom, usual, chance))
+                .map(seldom -> settings.interval().seldom(seldom, usual, chance))
                 .orElse(usual);
     }
 
@@ -284,11 +284,11 @@ public final class HealthTracker implements ProbeListener, Stage {
      * down. The last check then starts about halfway through the one before, which takes a hanging backend out sooner.
      */
     @Override
-    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-        State twoToGo = new State.Falling(judgement.thresholds().fall() - 2);
+    public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+        State twoToGo = new State.Falling(settings.thresholds().fall() - 2);
         Duration timeout = backend.check().schedule().timeout();
         Duration after = Duration.ofNanos(
-                Math.max(timeout.toNanos() / 2, judgement.cadence().fast().toNanos()));
+                Math.max(timeout.toNanos() / 2, settings.interval().fast().toNanos()));
         return of(backend.id())
                 .filter(health -> health.state().equals(twoToGo) && after.compareTo(timeout) < 0)
                 .flatMap(health -> failed.failure())
@@ -301,28 +301,28 @@ public final class HealthTracker implements ProbeListener, Stage {
      * waits.
      */
     public void answeredClient(BackendId backend, Instant after) {
-        busyWatch.answered(backend, after);
+        busyDetector.answered(backend, after);
     }
 
     /** Returns the backends that serve although their checks time out. */
     public Set<BackendId> busy() {
-        return busyWatch.busy();
+        return busyDetector.busy();
     }
 
     /** Records that another host answered, a backend or a witness. Any thread may call it. */
     public synchronized void onReachable(ReachabilityEvidence evidence) {
-        if (!watch.waits()) {
+        if (!isolationDetector.waits()) {
             return;
         }
         Instant now = clock.instant();
-        for (BackendId id : watch.unheard()) {
+        for (BackendId id : isolationDetector.unheard()) {
             BackendHealth before = health.get(id);
             Backend backend = listed.get(id);
             if (before != null && backend != null) {
-                put(backend, before, before.heard(evidence, now, rules(backend, true, failureWeight(backend))));
+                put(backend, before, before.afterEvidence(evidence, now, rules(backend, true, failurePolicy(backend))));
             }
         }
-        watch.onReachable(evidence, now, id -> {
+        isolationDetector.onReachable(evidence, now, id -> {
             BackendHealth after = health.get(id);
             return after != null && after.failedWithoutEvidence();
         });
@@ -377,7 +377,7 @@ public final class HealthTracker implements ProbeListener, Stage {
 
     /** Returns the isolation if this node seems to be cut off, else empty. */
     public Optional<SuspectedPartition> isolation() {
-        return watch.isolation();
+        return isolationDetector.isolation();
     }
 
     /** Returns the backend's present health, or empty if it is not in the registry. */

@@ -23,20 +23,20 @@ record NeverPassedCheckPolicy(boolean proven, Optional<HealthCheckDefinition> ch
     boolean excuses(ProbeResult result) {
         return !proven
                 && result.failure()
-                        .filter(failure -> !failure.isFromHaproxy() && (asksElsewhere() || !failure.isOfConnecting()))
+                        .filter(failure -> !failure.isFromHaproxy() && (checksElsewhere() || !failure.isOfConnecting()))
                         .isPresent();
     }
 
-    private boolean asksElsewhere() {
-        return check.filter(one -> one instanceof HealthCheckDefinition.Exec
-                        || one.common().elsewhere())
+    private boolean checksElsewhere() {
+        return check.filter(definition -> definition instanceof HealthCheckDefinition.Exec
+                        || definition.common().elsewhere())
                 .isPresent();
     }
 
     /** Says in one line what the check asked, what came back, and what to configure instead. */
     String remedy(FailureReason failure) {
-        String asked = check.map(NeverPassedCheckPolicy::request).orElse("it") + ": " + failure;
-        return asked + ". Set a suitable check in services.yaml: "
+        String summary = check.map(NeverPassedCheckPolicy::request).orElse("it") + ": " + failure;
+        return summary + ". Set a suitable check in services.yaml: "
                 + switch (failure.kind().word()) {
                     case "status" ->
                         "\"check: {path: /…}\" with a page that answers 200, or \"check: {expect: {status: "

@@ -28,7 +28,7 @@ sealed interface NodeConnectivityState {
      *
      * @param since no host has answered since this time
      */
-    record Asking(Instant since) implements NodeConnectivityState {}
+    record Probing(Instant since) implements NodeConnectivityState {}
 
     /**
      * No other host answers.
@@ -40,18 +40,18 @@ sealed interface NodeConnectivityState {
     /** Returns the state after a check of another host got no response. */
     default NodeConnectivityState silent(Instant now, boolean suspected) {
         return switch (this) {
-            case Working _ -> new Asking(now);
-            case Asking(Instant since) when suspected && !now.isBefore(since.plus(TIMEOUT)) -> new Isolated(since);
-            case Asking _, Isolated _ -> this;
+            case Working _ -> new Probing(now);
+            case Probing(Instant since) when suspected && !now.isBefore(since.plus(TIMEOUT)) -> new Isolated(since);
+            case Probing _, Isolated _ -> this;
         };
     }
 
     /** Returns the state after another host answered. A response to a check from before the silence proves nothing. */
     default NodeConnectivityState heard(ReachabilityEvidence evidence) {
         return switch (this) {
-            case Asking(Instant since) when evidence.asked().isBefore(since) -> this;
-            case Isolated(Instant since) when evidence.asked().isBefore(since) -> this;
-            case Working _, Asking _, Isolated _ -> new Working();
+            case Probing(Instant since) when evidence.sentAt().isBefore(since) -> this;
+            case Isolated(Instant since) when evidence.sentAt().isBefore(since) -> this;
+            case Working _, Probing _, Isolated _ -> new Working();
         };
     }
 }

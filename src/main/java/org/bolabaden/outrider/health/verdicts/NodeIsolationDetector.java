@@ -22,8 +22,8 @@ final class NodeIsolationDetector {
 
     private final ReachabilityCheck reachability;
     private final Set<BackendId> unheard = new LinkedHashSet<>();
-    private NodeConnectivityState link = new NodeConnectivityState.Working();
-    private Instant asked = Instant.EPOCH;
+    private NodeConnectivityState connectivity = new NodeConnectivityState.Working();
+    private Instant probedAt = Instant.EPOCH;
     private volatile Optional<SuspectedPartition> isolation = Optional.empty();
 
     NodeIsolationDetector(ReachabilityCheck reachability) {
@@ -37,7 +37,7 @@ final class NodeIsolationDetector {
 
     /** Returns true while this node needs a response from another host to tell whether its own network works. */
     boolean waits() {
-        return !unheard.isEmpty() || !(link instanceof NodeConnectivityState.Working);
+        return !unheard.isEmpty() || !(connectivity instanceof NodeConnectivityState.Working);
     }
 
     /** Returns a copy of the list of backends that are silent while no other host has answered. */
@@ -53,17 +53,18 @@ final class NodeIsolationDetector {
         }
         unheard.add(id);
         boolean suspected = health.state() instanceof State.Suspected;
-        NodeConnectivityState next = link.silent(now, suspected);
-        if (next instanceof NodeConnectivityState.Isolated cut && !(link instanceof NodeConnectivityState.Isolated)) {
+        NodeConnectivityState next = connectivity.silent(now, suspected);
+        if (next instanceof NodeConnectivityState.Isolated cut
+                && !(connectivity instanceof NodeConnectivityState.Isolated)) {
             isolation = Optional.of(new SuspectedPartition(cut.since(), reason(hosts.get())));
             reachability.isolated(isolation.get());
         }
-        link = next;
+        connectivity = next;
         // While this node is cut off, other hosts are probed less often. The regular checks of the silent backends are
         // enough to notice that the network is back.
-        if (isolation.isEmpty() || !now.isBefore(asked.plus(NodeConnectivityState.TIMEOUT))) {
-            asked = now;
-            reachability.ask();
+        if (isolation.isEmpty() || !now.isBefore(probedAt.plus(NodeConnectivityState.TIMEOUT))) {
+            probedAt = now;
+            reachability.probe();
         }
     }
 
@@ -73,22 +74,22 @@ final class NodeIsolationDetector {
      */
     void onReachable(ReachabilityEvidence evidence, Instant now, Predicate<BackendId> stillUnheard) {
         unheard.removeIf(id -> !stillUnheard.test(id));
-        link = link.heard(evidence);
-        if (link instanceof NodeConnectivityState.Working) {
+        connectivity = connectivity.heard(evidence);
+        if (connectivity instanceof NodeConnectivityState.Working) {
             end(now, evidence.from() + " answers");
         }
         if (!unheard.isEmpty()) {
             // Probe other hosts again for the backends that stopped answering after this probe began. Its response is
             // too
             // old to show that our network worked then, and its host got no new probe while it ran.
-            reachability.ask();
+            reachability.probe();
         }
     }
 
     /** Forgets backends that are no longer listed. */
     void retain(Set<BackendId> listed, Instant now) {
         if (unheard.retainAll(listed) && unheard.isEmpty()) {
-            link = new NodeConnectivityState.Working();
+            connectivity = new NodeConnectivityState.Working();
             end(now, "the unreachable backends were removed from services.yaml");
         }
     }
@@ -96,7 +97,7 @@ final class NodeIsolationDetector {
     /** Turns the isolation guard off, and ends any isolation. */
     void off(Instant now) {
         unheard.clear();
-        link = new NodeConnectivityState.Working();
+        connectivity = new NodeConnectivityState.Working();
         end(now, "health_checks.isolation was turned off");
     }
 
@@ -116,10 +117,10 @@ final class NodeIsolationDetector {
                     + " otherwise. Set"
                     + " health_checks.isolation.witnesses to detect a network partition";
         }
-        String asked = witnesses.isEmpty()
+        String witnessText = witnesses.isEmpty()
                 ? "and there are no further hosts to probe (health_checks.isolation.witnesses)"
                 : "nor any witness (" + list(witnesses) + ")";
-        return "no other host answers (" + list(hosts) + "), " + asked
+        return "no other host answers (" + list(hosts) + "), " + witnessText
                 + ": this node seems to be isolated; all remote backends keep their state";
     }
 

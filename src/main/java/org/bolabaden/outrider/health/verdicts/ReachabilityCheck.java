@@ -23,7 +23,7 @@ public interface ReachabilityCheck {
      * backends ({@link HealthTracker#others}). Responses go to {@link HealthTracker#onReachable}. It is called often
      * while a backend does not answer, so implementations must batch the calls.
      */
-    void ask();
+    void probe();
 
     /** Called when this node begins to seem cut off. */
     void isolated(SuspectedPartition isolation);

@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
- * Evidence that the network works: another host answered a check in some way. A packet sent at {@code asked} was
- * answered by {@code heard}, so the network worked at some time in between.
+ * Evidence that the network works: another host answered a check in some way. A packet sent at {@code sentAt} was
+ * answered by {@code receivedAt}, so the network worked at some time in between.
  *
  * @param from the host that answered, for messages
- * @param asked when the check started
- * @param heard when the first response came: the connection, or the refusal
+ * @param sentAt when the check started
+ * @param receivedAt when the first response came: the connection, or the refusal
  */
-public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
+public record ReachabilityEvidence(String from, Instant sentAt, Instant receivedAt) {
     // Linux resends the first SYN after this time, so an earlier response was to the first attempt.
     private static final Duration RESENT = Duration.ofSeconds(1);
 
@@ -27,8 +27,8 @@ public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
             return Optional.empty();
         }
         long connect = result.timings().connect();
-        Instant heard = connect > 0 ? result.at().plus(Duration.ofNanos(connect)) : finished;
-        return Optional.of(new ReachabilityEvidence(from, result.at(), heard));
+        Instant receivedAt = connect > 0 ? result.at().plus(Duration.ofNanos(connect)) : finished;
+        return Optional.of(new ReachabilityEvidence(from, result.at(), receivedAt));
     }
 
     /**
@@ -36,7 +36,7 @@ public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
      * the response came.
      */
     Instant worked() {
-        return Duration.between(asked, heard).compareTo(RESENT) < 0 ? asked : heard;
+        return Duration.between(sentAt, receivedAt).compareTo(RESENT) < 0 ? sentAt : receivedAt;
     }
 
     /** Returns true if the check failed without any response from the other host, as far as we know. */

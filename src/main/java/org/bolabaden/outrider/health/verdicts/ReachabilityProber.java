@@ -22,24 +22,24 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Probes {@link ReachabilityTargets} and other backends to find out whether this node is cut off, and knows this
- * machine's own addresses. Its thread reads the interfaces and routes every {@link #LOOK}, and probes at most once in
- * {@link #TOGETHER}, however many requests come.
+ * machine's own addresses. Its thread reads the interfaces and routes every {@link #REFRESH_INTERVAL}, and probes at
+ * most once in {@link #BATCH_WINDOW}, however many requests come.
  */
 public final class ReachabilityProber implements ReachabilityCheck, Stage {
-    private static final Duration LOOK = Duration.ofSeconds(10);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
     // The worker counts as stuck if one iteration of its loop takes longer. Normally it waits ten seconds and works for
     // milliseconds.
-    private static final Duration MAX_TURN = Duration.ofMinutes(1);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(1);
     // Requests to ask other hosts are batched for this time. TimeoutStreak.PROMPT relies on it.
-    private static final Duration TOGETHER = Duration.ofMillis(50);
+    private static final Duration BATCH_WINDOW = Duration.ofMillis(50);
 
     private final EventSink events;
     private final Supplier<Configuration> running;
     private final Supplier<HealthTracker> health;
     private final Supplier<ProbeEngine> engine;
-    private final AtomicBoolean desired = new AtomicBoolean();
+    private final AtomicBoolean requested = new AtomicBoolean();
     private final PeriodicWorker worker;
-    private Deadline nextLook = Deadline.after(LOOK);
+    private Deadline nextRefresh = Deadline.after(REFRESH_INTERVAL);
     private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
 
     /** Creates the checker, which calls no supplier before the first check has failed. */
@@ -54,23 +54,23 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
         this.engine = engine;
         this.worker = new PeriodicWorker(
                 "isolation",
-                MAX_TURN,
-                TOGETHER,
+                MAX_ITERATION,
+                BATCH_WINDOW,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("isolation_fault").reason(bug.toString())));
     }
 
-    private Duration turn() throws InterruptedException {
-        if (nextLook.hasPassed()) {
-            nextLook = Deadline.after(LOOK);
+    private Duration iterate() throws InterruptedException {
+        if (nextRefresh.hasPassed()) {
+            nextRefresh = Deadline.after(REFRESH_INTERVAL);
             network = network.readAgain();
         }
-        if (desired.getAndSet(false)) {
-            askNow();
-            Thread.sleep(TOGETHER);
+        if (requested.getAndSet(false)) {
+            probeNow();
+            Thread.sleep(BATCH_WINDOW);
         }
-        return desired.get() ? Duration.ZERO : LOOK;
+        return requested.get() ? Duration.ZERO : REFRESH_INTERVAL;
     }
 
     @Override
@@ -89,17 +89,17 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
     }
 
     @Override
-    public void ask() {
-        desired.set(true);
+    public void probe() {
+        requested.set(true);
         worker.wake();
     }
 
-    private void askNow() {
+    private void probeNow() {
         health.get().others().forEach(engine.get()::probeSoon);
         // A future that fails counts as no response: the engine is closing, or too many checks are waiting.
         endpoints()
                 .forEach(witness -> engine.get()
-                        .probeOnce(ReachabilityTargets.asked(witness))
+                        .probeOnce(ReachabilityTargets.asBackend(witness))
                         .thenAccept(result -> answered(witness, result)));
     }
 

@@ -26,31 +26,31 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * the other nodes' Outriders, and the default gateways. It tries to connect, and counts even a refusal as a response.
  */
 public final class ReachabilityTargets {
-    static final int MAX = 24;
+    static final int MAX_TARGETS = 24;
 
     // Any port will do if the gateway refuses closed ports; if it drops such packets, these are the likeliest to be
     // open.
     private static final List<Integer> GATEWAY_PORTS = List.of(53, 80);
-    private static final HealthCheckDefinition ASKED = new HealthCheckDefinition.Tcp(
+    private static final HealthCheckDefinition CHECK = new HealthCheckDefinition.Tcp(
             new HealthCheckDefinition.Schedule(Duration.ofSeconds(1), Duration.ofMillis(500)));
     private static final ServiceName SERVICE = new ServiceName("outrider.witness");
 
     private ReachabilityTargets() {}
 
     /**
-     * Returns up to {@value #MAX} hosts to probe as a test of this node's network: the configured ones, then peers,
-     * then gateways.
+     * Returns up to {@value #MAX_TARGETS} hosts to probe as a test of this node's network: the configured ones, then
+     * peers, then gateways.
      */
     public static List<Endpoint> of(NodeSettings settings, Registry registry, List<InetAddress> gateways) {
         Set<Endpoint> all = new LinkedHashSet<>(settings.healthChecks()
-                .judgement()
+                .damping()
                 .isolation()
                 .map(IsolationGuard::witnesses)
                 .orElse(List.of()));
         peers(settings, registry).forEach(all::add);
         gateways.forEach(
                 gateway -> GATEWAY_PORTS.forEach(port -> all.add(new Endpoint(gateway.getHostAddress(), port))));
-        return all.stream().limit(MAX).toList();
+        return all.stream().limit(MAX_TARGETS).toList();
     }
 
     private static Stream<Endpoint> peers(NodeSettings settings, Registry registry) {
@@ -67,7 +67,7 @@ public final class ReachabilityTargets {
     }
 
     /** Wraps a witness as a backend outside the registry, so that the probe engine can check it. */
-    public static Backend asked(Endpoint witness) {
+    public static Backend asBackend(Endpoint witness) {
         return new Backend(
                 new BackendId(SERVICE, witness),
                 new NodeName(witness.host()),
@@ -76,6 +76,6 @@ public final class ReachabilityTargets {
                 Weight.DEFAULT,
                 Optional.empty(),
                 BackendTls.DEFAULT,
-                ASKED);
+                CHECK);
     }
 }

@@ -42,7 +42,7 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, BackendVerdict bef
 
     /** Adds evidence that the network works. A check that began before the first failure had ended proves nothing. */
     TimeoutStreak with(ReachabilityEvidence evidence) {
-        return worked.isPresent() || evidence.asked().isBefore(since)
+        return worked.isPresent() || evidence.sentAt().isBefore(since)
                 ? this
                 : new TimeoutStreak(since, Optional.of(evidence.worked()), before);
     }

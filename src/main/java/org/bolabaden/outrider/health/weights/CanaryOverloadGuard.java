@@ -18,25 +18,25 @@ final class CanaryOverloadGuard {
 
     private CanaryOverloadGuard() {}
 
-    static Predicate<ServerTrafficSample> among(List<ServerTrafficSample> members) {
+    static Predicate<ServerTrafficSample> among(List<ServerTrafficSample> samples) {
         int highest =
-                members.stream().mapToInt(ServerTrafficSample::weight).max().orElse(0);
+                samples.stream().mapToInt(ServerTrafficSample::weight).max().orElse(0);
         return sample -> sample.weight() > 0 && 2 * sample.weight() < highest;
     }
 
     /** Returns the lowered shares, raised as far as it takes to keep each canary below twice its configured share. */
     static Map<BackendId, ReducedWeight> protect(
-            List<ServerTrafficSample> members, Map<BackendId, ReducedWeight> lowered) {
+            List<ServerTrafficSample> samples, Map<BackendId, ReducedWeight> lowered) {
         double allowed = MAX_SHED
-                * members.stream().mapToInt(ServerTrafficSample::weight).sum();
-        double shed = members.stream()
+                * samples.stream().mapToInt(ServerTrafficSample::weight).sum();
+        double shed = samples.stream()
                 .mapToDouble(sample -> sample.weight() * lost(lowered.get(sample.id())) / 100.0)
                 .sum();
-        if (shed <= allowed || members.stream().noneMatch(among(members))) {
+        if (shed <= allowed || samples.stream().noneMatch(among(samples))) {
             return lowered;
         }
         return lowered.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, one -> raised(one.getValue(), allowed / shed)));
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> raised(entry.getValue(), allowed / shed)));
     }
 
     private static ReducedWeight raised(ReducedWeight share, double part) {

@@ -16,7 +16,7 @@ import java.util.List;
  */
 record ExpectedRefusals(double background, double own, double moved, double received) {
     static final ExpectedRefusals NONE = new ExpectedRefusals(0, 0, 0, 0);
-    private static final double RAREST = 0.0005;
+    private static final double MIN_SHARE = 0.0005;
     // Refusals may replace this part of the errors that a shift avoids. A limit also refuses the clients of other
     // proxies, unseen here.
     private static final double WORTHWHILE = 0.5;
@@ -46,7 +46,7 @@ record ExpectedRefusals(double background, double own, double moved, double rece
 
     /** Returns the share of the receivers' responses that may be refusals. It is neither 0 nor 1. */
     double usual() {
-        return Math.clamp(share(), RAREST, 0.95);
+        return Math.clamp(share(), MIN_SHARE, 0.95);
     }
 
     /** Returns the share of the pool's requests that are lost beyond the expected ones, if the receivers respond so. */

@@ -18,26 +18,26 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 record LoadShift(Set<BackendId> relieved, boolean countedTogether, double delay) {
     static LoadShift of(
             PoolWeightAdjustments inForce,
-            List<ServerTrafficSample> members,
+            List<ServerTrafficSample> samples,
             Set<BackendId> ejected,
             LocalQueueingEvidence.Spread spread,
             double delay) {
         boolean spills = inForce.localShares().isPresent();
         Set<BackendId> relieved = new HashSet<>(ejected);
-        members.stream()
-                .filter(spills ? ServerTrafficSample::preferred : belowTheMean(inForce, members))
+        samples.stream()
+                .filter(spills ? ServerTrafficSample::preferred : belowTheMean(inForce, samples))
                 .forEach(sample -> relieved.add(sample.id()));
         return new LoadShift(relieved, spills && spread == LocalQueueingEvidence.Spread.BY_LOAD_TOGETHER, delay);
     }
 
     /** A server whose weight is lowered less than the others' still gains load. */
     private static Predicate<ServerTrafficSample> belowTheMean(
-            PoolWeightAdjustments inForce, List<ServerTrafficSample> members) {
+            PoolWeightAdjustments inForce, List<ServerTrafficSample> samples) {
         ToIntFunction<ServerTrafficSample> percent =
                 sample -> Optional.ofNullable(inForce.lowered().get(sample.id()))
                         .map(share -> share.percent().points())
                         .orElse(100);
-        double mean = members.stream().mapToInt(percent).average().orElse(0);
+        double mean = samples.stream().mapToInt(percent).average().orElse(0);
         return sample -> percent.applyAsInt(sample) < mean;
     }
 }

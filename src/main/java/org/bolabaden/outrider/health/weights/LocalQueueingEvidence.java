@@ -3,19 +3,19 @@ package org.bolabaden.outrider.health.weights;
 /**
  * What is known of a queue at the local servers, besides the mean times that the {@link WeightController} keeps.
  *
- * @param evidence the words for a queue that is {@link Finding#PROVEN}
+ * @param evidence the words for a queue that is {@link Status#PROVEN}
  * @param spread how the proxy spreads the clients once the local servers share them
  */
-public record LocalQueueingEvidence(Finding finding, String evidence, Spread spread) {
-    public static final LocalQueueingEvidence UNWATCHED = new LocalQueueingEvidence(Finding.UNWATCHED, "");
+public record LocalQueueingEvidence(Status status, String evidence, Spread spread) {
+    public static final LocalQueueingEvidence UNWATCHED = new LocalQueueingEvidence(Status.UNWATCHED, "");
 
     /** Creates the evidence for a pool whose proxy goes by the weights. */
-    public LocalQueueingEvidence(Finding finding, String evidence) {
-        this(finding, evidence, Spread.BY_WEIGHT);
+    public LocalQueueingEvidence(Status status, String evidence) {
+        this(status, evidence, Spread.BY_WEIGHT);
     }
 
     public LocalQueueingEvidence with(Spread other) {
-        return new LocalQueueingEvidence(finding, evidence, other);
+        return new LocalQueueingEvidence(status, evidence, other);
     }
 
     public enum Spread {
@@ -26,7 +26,7 @@ public record LocalQueueingEvidence(Finding finding, String evidence, Spread spr
         BY_LOAD_TOGETHER
     }
 
-    public enum Finding {
+    public enum Status {
         /** HAProxy counts the local servers' requests, and its figures come soon enough to decide alone. */
         UNWATCHED,
         /** Requests queue there. */

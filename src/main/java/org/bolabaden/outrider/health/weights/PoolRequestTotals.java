@@ -13,12 +13,12 @@ record PoolRequestTotals(
         double queues,
         int whole) {
     /**
-     * A server may take this many times as long as its peers, and {@link #UNFELT} seconds more, before it counts as
+     * A server may take this many times as long as its peers, and {@link #NEGLIGIBLE} seconds more, before it counts as
      * slow.
      */
     static final double TOLERANCE = 1.4;
 
-    static final double UNFELT = 0.01;
+    static final double NEGLIGIBLE = 0.01;
     // A client who joins a queue also delays those behind him.
     private static final double QUEUEING = 1.3;
     static final PoolRequestTotals NONE = new PoolRequestTotals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
@@ -91,8 +91,8 @@ record PoolRequestTotals(
      * Returns the seconds above which another server's client is better off here. It rises steeply once these servers
      * have a queue.
      */
-    double yardstick() {
-        return TOLERANCE * time() + QUEUEING * (time() - unloaded()) + UNFELT;
+    double limit() {
+        return TOLERANCE * time() + QUEUEING * (time() - unloaded()) + NEGLIGIBLE;
     }
 
     /** Returns how many requests queue at each server. */

@@ -85,10 +85,10 @@ final class RefusalGuard {
     }
 
     /** Takes what has happened since the last step, and returns why each server must keep its load. */
-    Map<BackendId, String> step(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
+    Map<BackendId, String> step(List<ServerTrafficSample> samples, LoadShift shift, double elapsed) {
         now += elapsed;
-        followOutages(members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()), shift);
-        for (ServerTrafficSample sample : members) {
+        followOutages(samples.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()), shift);
+        for (ServerTrafficSample sample : samples) {
             ServerRefusalHistory server = servers.computeIfAbsent(sample.id(), _ -> new ServerRefusalHistory());
             if (!shift.countedTogether() || !shift.relieved().contains(sample.id())) {
                 count(server, sample);
@@ -156,13 +156,13 @@ final class RefusalGuard {
         if (windowBegan < settledAt) {
             return;
         }
-        List<ServerRefusalHistory> relieved = those(server -> server.isRelieved() && !server.isWrittenOff());
-        List<ServerRefusalHistory> kept = those(server -> server.kept().isPresent());
+        List<ServerRefusalHistory> relieved = serversWhere(server -> server.isRelieved() && !server.isWrittenOff());
+        List<ServerRefusalHistory> kept = serversWhere(server -> server.kept().isPresent());
         if (!kept.isEmpty() && now >= settledAt + 2 * WINDOW) {
             releaseIfNoBetter(kept);
         }
         if (!relieved.isEmpty()) {
-            weigh(relieved, those(server -> !server.isRelieved()), shift.delay());
+            weigh(relieved, serversWhere(server -> !server.isRelieved()), shift.delay());
             return;
         }
         evidence = noEvidence();
@@ -200,7 +200,7 @@ final class RefusalGuard {
      * have it too.
      */
     private void releaseIfNoBetter(List<ServerRefusalHistory> kept) {
-        List<ServerRefusalHistory> others = those(server -> server.kept().isEmpty() && !server.isRelieved());
+        List<ServerRefusalHistory> others = serversWhere(server -> server.kept().isEmpty() && !server.isRelieved());
         double own = Math.max(0, sum(kept, ServerRefusalHistory::recent).atLeast(1) - missed.own());
         double shared = Math.clamp(sum(others, ServerRefusalHistory::recent).share() - missed.background(), 0, own);
         double part = ServerRefusalHistory.part(kept, others, ServerRefusalHistory::baseline);
@@ -211,7 +211,7 @@ final class RefusalGuard {
         }
     }
 
-    private List<ServerRefusalHistory> those(Predicate<ServerRefusalHistory> desired) {
-        return servers.values().stream().filter(desired).toList();
+    private List<ServerRefusalHistory> serversWhere(Predicate<ServerRefusalHistory> filter) {
+        return servers.values().stream().filter(filter).toList();
     }
 }

@@ -25,15 +25,15 @@ record RequestCost(double time, double forFailures, PoolRequestTotals peers) {
      * It gets far less while they have room.
      */
     double deserved() {
-        double able = bounded(time) > RECOVERED * peers.time() + PoolRequestTotals.UNFELT
-                ? WITHOUT_A_QUEUE * (peers.time() + PoolRequestTotals.UNFELT / 2) / bounded(time)
+        double able = bounded(time) > RECOVERED * peers.time() + PoolRequestTotals.NEGLIGIBLE
+                ? WITHOUT_A_QUEUE * (peers.time() + PoolRequestTotals.NEGLIGIBLE / 2) / bounded(time)
                 : BETTER_THAN_NEEDED;
-        return Math.min(able, Math.pow(peers.yardstick() / bounded(time + forFailures), 3));
+        return Math.min(able, Math.pow(peers.limit() / bounded(time + forFailures), 3));
     }
 
     /** Returns by how many seconds a client is better off here than at the peers. */
     double advantage() {
-        return peers.yardstick() - bounded(time + forFailures);
+        return peers.limit() - bounded(time + forFailures);
     }
 
     boolean isMostlyFailures() {

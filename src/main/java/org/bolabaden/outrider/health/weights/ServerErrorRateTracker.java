@@ -4,7 +4,7 @@ package org.bolabaden.outrider.health.weights;
 final class ServerErrorRateTracker {
     private static final double MEMORY = 5;
     private static final double LONG_MEMORY = 30;
-    private static final double RAREST = 0.002;
+    private static final double MIN_SHARE = 0.002;
     // The logarithm of the odds against chance. Beside flawless peers, it takes four failures within some forty
     // requests.
     private static final double CERTAINTY = 12;
@@ -15,9 +15,9 @@ final class ServerErrorRateTracker {
     private double failed;
     private double evidence;
 
-    void add(ServerTrafficSample news, double elapsed) {
-        answered = (double) news.answered();
-        failed = (double) news.failed();
+    void add(ServerTrafficSample sample, double elapsed) {
+        answered = (double) sample.answered();
+        failed = (double) sample.failed();
         recent.fade(elapsed / MEMORY + Math.min(elapsed, answered / 100));
         recent.add(failed, answered + failed);
         lasting.fade(elapsed / LONG_MEMORY);
@@ -31,7 +31,7 @@ final class ServerErrorRateTracker {
      * @return true if chance does not explain the server's failures. One burst, as from a restarted worker, never does
      */
     boolean provesWorseThan(double peers) {
-        double usual = Math.clamp(peers, RAREST, 0.99);
+        double usual = Math.clamp(peers, MIN_SHARE, 0.99);
         double worse = Math.min(3 * usual + 0.08, (1 + usual) / 2);
         double odds = failed * Math.log(worse / usual) + answered * Math.log((1 - worse) / (1 - usual));
         evidence = Math.clamp(evidence + Math.min(odds, 0.6 * CERTAINTY), 0, 1.2 * CERTAINTY);

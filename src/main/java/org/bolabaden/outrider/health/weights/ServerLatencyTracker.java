@@ -12,7 +12,8 @@ final class ServerLatencyTracker {
     private static final double SAMPLES = 15;
     private static final double USUAL_MEMORY = 600;
     private static final int SCATTER_READINGS = 100;
-    // The least evidence of slowness: so many slow readings, in which clients have lost so many times the peers' limit, and so
+    // The least evidence of slowness: so many slow readings, in which clients have lost so many times the peers' limit,
+    // and so
     // many seconds. The first two grow with the scatter.
     private static final double SLOW_READINGS = 2;
     private static final double CERTAINTY = 15;
@@ -48,8 +49,8 @@ final class ServerLatencyTracker {
         lastRounded = times.seconds();
         // A single request is half a reading. A long and full one, as from a proxy with many servers, is up to three.
         lastWorth = Math.min(lastCount / 2, Math.clamp(Math.min(4 * silence, lastCount / 4), 1, 3));
-        double timeout = Math.max(1, 2 * poolScatter);
-        recent.fade(elapsed / (MAX_MEMORY * Math.min(timeout, 2)));
+        double stretch = Math.max(1, 2 * poolScatter);
+        recent.fade(elapsed / (MAX_MEMORY * Math.min(stretch, 2)));
         steady.fade(elapsed / LONG_MEMORY);
 
         rejections.fade(elapsed / MAX_MEMORY);
@@ -58,14 +59,14 @@ final class ServerLatencyTracker {
         if (lastCount == 0) {
             return;
         }
-        recent.fade(Math.min(Math.min(1, silence / MIN_MEMORY), lastCount / (SAMPLES * timeout)));
+        recent.fade(Math.min(Math.min(1, silence / MIN_MEMORY), lastCount / (SAMPLES * stretch)));
         recent.add(lastSeconds, lastCount);
-        steady.fade(Math.min(silence / 3, lastCount / (50 * timeout)));
+        steady.fade(Math.min(silence / 3, lastCount / (50 * stretch)));
         steady.add(lastSeconds, lastCount);
         rejections.add((double) times.rejections(), lastCount);
         if (before > 0) {
             scatter.fade(1.0 / SCATTER_READINGS);
-            double off = (lastSeconds - lastCount * before) / (Math.max(before, mean()) + PoolRequestTotals.UNFELT);
+            double off = (lastSeconds - lastCount * before) / (Math.max(before, mean()) + PoolRequestTotals.NEGLIGIBLE);
             scatter.add(Math.min(50, off * off / lastCount), 1);
         }
         if (steady.count() >= 10) {
@@ -108,13 +109,13 @@ final class ServerLatencyTracker {
      */
     boolean provesSlowerThan(PoolRequestTotals peers, double caution) {
         double needed =
-                caution * Math.max(MIN_EXCESS, CERTAINTY * peers.scatter() * (1 + peers.scatter()) * peers.yardstick());
+                caution * Math.max(MIN_EXCESS, CERTAINTY * peers.scatter() * (1 + peers.scatter()) * peers.limit());
         double readings = caution * (SLOW_READINGS + Math.min(10, 3 * peers.scatter()));
-        double lost = lastSeconds - lastCount * peers.yardstick();
+        double lost = lastSeconds - lastCount * peers.limit();
         if (lastCount > 0) {
             excess = Math.clamp(excess + Math.min(lost, 0.6 * needed), 0, 1.2 * needed);
             // Within the rounding, a reading only repeats the mean, which one long request may have raised.
-            boolean assumed = lost > 0 && lastRounded <= lastCount * peers.yardstick();
+            boolean assumed = lost > 0 && lastRounded <= lastCount * peers.limit();
             double slow = assumed ? 0 : lastWorth;
             slowReadings = Math.clamp(slowReadings + (lost > 0 ? slow : -Math.max(1, lastWorth)), 0, readings + 1);
         }

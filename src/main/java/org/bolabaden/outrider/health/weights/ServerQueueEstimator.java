@@ -14,10 +14,10 @@ final class ServerQueueEstimator {
     private double standing = Double.MAX_VALUE;
     private double waiting;
 
-    void add(ServerTrafficSample news, double time, double elapsed) {
-        double now = (double) news.waiting();
+    void add(ServerTrafficSample sample, double time, double elapsed) {
+        double now = (double) sample.waiting();
         rate.fade(elapsed / RATE_MEMORY);
-        rate.add((double) news.times().responses(), elapsed);
+        rate.add((double) sample.times().responses(), elapsed);
         standing = Math.min(standing, now);
         standing = Math.clamp(
                 standing + (now - rate.mean() * time - standing) * Math.min(1, elapsed / STANDING_MEMORY), 0, now);

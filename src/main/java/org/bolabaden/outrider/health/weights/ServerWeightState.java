@@ -21,13 +21,13 @@ final class ServerWeightState {
     // Each change is a new plan, so a smaller one than this factor is not passed on.
     private static final double MIN_CHANGE = 1.2;
     // The figures in the reason are at most this old.
-    private static final double RETOLD = 10;
+    private static final double REASON_MAX_AGE = 10;
 
     private final ServerLatencyTracker times = new ServerLatencyTracker();
     private final ServerErrorRateTracker errors = new ServerErrorRateTracker();
     private final ServerQueueEstimator queue = new ServerQueueEstimator();
     private double loweredFor;
-    private double toldFor;
+    private double reportedFor;
     private boolean slow;
     private boolean failing;
     private WeightFeedbackLoop loop = new WeightFeedbackLoop();
@@ -84,7 +84,7 @@ final class ServerWeightState {
      *
      * @return true if the server had been taken for slow, and that has passed within seconds
      */
-    boolean steer(PoolRequestTotals peers, Optional<String> suspicion, Step step) {
+    boolean adjust(PoolRequestTotals peers, Optional<String> suspicion, Step step) {
         slow = step.rules().slowFloor().isPresent()
                 && times.isKnown()
                 && peers.hasTime()
@@ -106,11 +106,11 @@ final class ServerWeightState {
             restore();
             return passing;
         }
-        toldFor += step.elapsed();
-        if (hasMoved() || (lowered.isPresent() && toldFor >= RETOLD)) {
+        reportedFor += step.elapsed();
+        if (hasMoved() || (lowered.isPresent() && reportedFor >= REASON_MAX_AGE)) {
             lowered = Optional.of(
                     new ReducedWeight(new Percent(Math.clamp(Math.round(100 * share()), 1, 99)), why(cost, suspicion)));
-            toldFor = 0;
+            reportedFor = 0;
         }
         return false;
     }
@@ -142,7 +142,7 @@ final class ServerWeightState {
     private void move(RequestCost cost, boolean atOnce, Step step) {
         WeightFeedbackLoop.Pull pull = new WeightFeedbackLoop.Pull(
                 cost.deserved(),
-                least(cost.isMostlyFailures(), step),
+                minShare(cost.isMostlyFailures(), step),
                 relief(cost, step) + DAMPING * cost.advantage(),
                 Math.max(1, 2 * (step.delay() + cost.peers().time())));
         if (atOnce) {
@@ -178,7 +178,7 @@ final class ServerWeightState {
                 : ReducedWeight.RETURNING;
     }
 
-    private double least(boolean byFailures, Step step) {
+    private double minShare(boolean byFailures, Step step) {
         return byFailures || !slow
                 ? Math.min(step.trickle(), TRIAL_SHARE)
                 : Math.max(
@@ -196,8 +196,8 @@ final class ServerWeightState {
 
     private boolean hasMoved() {
         double share = share();
-        double told = lowered.map(last -> last.percent().points() / 100.0).orElse(1.0);
-        return Math.max(share / told, told / share) >= MIN_CHANGE && Math.abs(share - told) >= 0.015;
+        double reported = lowered.map(last -> last.percent().points() / 100.0).orElse(1.0);
+        return Math.max(share / reported, reported / share) >= MIN_CHANGE && Math.abs(share - reported) >= 0.015;
     }
 
     private String failuresBeside(PoolRequestTotals peers) {

@@ -41,9 +41,9 @@ final class SpareCapacityGuard {
     private double lackingUntil;
 
     /** Takes what has happened since the last step. */
-    void step(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
+    void step(List<ServerTrafficSample> samples, LoadShift shift, double elapsed) {
         now += elapsed;
-        for (ServerTrafficSample sample : members) {
+        for (ServerTrafficSample sample : samples) {
             RefusalCounts counts = RefusalCounts.of(sample);
             if (counts.requests() > 0) {
                 window.merge(sample.id(), counts, RefusalCounts::plus);
@@ -54,7 +54,7 @@ final class SpareCapacityGuard {
             return;
         }
         boolean before = outage;
-        outage = isAnyOut(members);
+        outage = isAnyOut(samples);
         if (outage != before || !shift.relieved().isEmpty()) {
             // The RefusalGuard judges the shifts that Outrider makes.
             evidence = 0;
@@ -67,9 +67,9 @@ final class SpareCapacityGuard {
         windowBegan = now;
     }
 
-    private boolean isAnyOut(List<ServerTrafficSample> members) {
+    private boolean isAnyOut(List<ServerTrafficSample> samples) {
         lastRequestAt.values().removeIf(at -> now > at + OUTAGE);
-        Set<BackendId> present = members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet());
+        Set<BackendId> present = samples.stream().map(ServerTrafficSample::id).collect(Collectors.toSet());
         return !present.containsAll(lastRequestAt.keySet());
     }
 

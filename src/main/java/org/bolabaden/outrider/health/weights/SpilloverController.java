@@ -50,12 +50,12 @@ final class SpilloverController {
      *
      * @param noRoom true if the others have turned out to have no room
      */
-    Optional<String> next(Load load, LocalQueueingEvidence known, boolean noRoom, double elapsed) {
+    Optional<String> next(Load load, LocalQueueingEvidence evidence, boolean noRoom, double elapsed) {
         sinceChange += elapsed;
         queuedFor = load.queue().isPresent() ? queuedFor + Math.min(elapsed, LASTING / 2) : 0;
-        boolean watched = known.finding() != LocalQueueingEvidence.Finding.UNWATCHED;
+        boolean watched = evidence.status() != LocalQueueingEvidence.Status.UNWATCHED;
         if (shares.isEmpty()) {
-            reason(load, known).filter(_ -> !noRoom).ifPresent(why -> begin(load, why));
+            reason(load, evidence).filter(_ -> !noRoom).ifPresent(why -> begin(load, why));
             return shares;
         }
         if (watched) {
@@ -76,13 +76,13 @@ final class SpilloverController {
         return shares;
     }
 
-    private Optional<String> reason(Load load, LocalQueueingEvidence known) {
+    private Optional<String> reason(Load load, LocalQueueingEvidence evidence) {
         if (sinceChange < retry) {
             return Optional.empty();
         }
         Optional<String> lasting = load.queue().filter(_ -> queuedFor >= LASTING);
-        return switch (known.finding()) {
-            case PROVEN -> Optional.of(known.evidence());
+        return switch (evidence.status()) {
+            case PROVEN -> Optional.of(evidence.evidence());
             case UNWATCHED -> lasting;
             case DOUBTED -> lasting.filter(_ -> load.busy());
             case NO_ROOM -> Optional.empty();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
  * fail.
  */
 final class SpilloverLimit {
-    private static final double MIN = 0.02;
+    private static final double MIN_SHARE = 0.02;
     private static final double RISE = 0.25;
     private static final double FALL = 0.5;
     // What a request may wait at the server, beyond its time without a queue.
@@ -27,7 +27,7 @@ final class SpilloverLimit {
     private static final double MIN_CHANGE = 1.3;
 
     private double share = 1;
-    private double told = 1;
+    private double reported = 1;
     private ResponseTimes batch = ResponseTimes.NONE;
     private double unloaded = MAX_PAGE;
     private double earlierTime;
@@ -36,11 +36,11 @@ final class SpilloverLimit {
     /**
      * Takes one step.
      *
-     * @param news the server's responses since the last step
+     * @param times the server's responses since the last step
      * @param together true if the proxy counts all servers as one
      */
-    void step(ServerWeightState server, ResponseTimes news, boolean together, double elapsed) {
-        batch = batch.plus(news);
+    void step(ServerWeightState server, ResponseTimes times, boolean together, double elapsed) {
+        batch = batch.plus(times);
         if (batch.responses() >= BATCH) {
             unloaded = Math.min(unloaded, batch.seconds() / (double) batch.responses());
             batch = ResponseTimes.NONE;
@@ -54,18 +54,18 @@ final class SpilloverLimit {
         failing = server.errors().rate() > BEARABLE_FAILURES;
         boolean full = time - unloaded > (together ? BEARABLE_TOGETHER : BEARABLE_WAIT);
         double change = failing || (full && !passing) ? -fall : full ? 0 : RISE;
-        share = Math.clamp(share * Math.exp(change * elapsed), MIN, 1);
-        if (share == 1 || Math.max(share / told, told / share) >= MIN_CHANGE) {
-            told = share;
+        share = Math.clamp(share * Math.exp(change * elapsed), MIN_SHARE, 1);
+        if (share == 1 || Math.max(share / reported, reported / share) >= MIN_CHANGE) {
+            reported = share;
         }
     }
 
     /** Returns the part of its weight that the server keeps; empty if it keeps all. */
     Optional<ReducedWeight> lowered() {
-        return told == 1
+        return reported == 1
                 ? Optional.empty()
                 : Optional.of(new ReducedWeight(
-                        new Percent(Math.clamp(Math.round(100 * told), 1, 99)),
+                        new Percent(Math.clamp(Math.round(100 * reported), 1, 99)),
                         failing
                                 ? "many of its requests fail"
                                 : "it gets less spillover traffic, because it" + " is busy too"));
@@ -73,6 +73,6 @@ final class SpilloverLimit {
 
     /** Returns true if the server does no better although it gets next to nothing from here. */
     boolean isUsedUp() {
-        return share <= MIN;
+        return share <= MIN_SHARE;
     }
 }

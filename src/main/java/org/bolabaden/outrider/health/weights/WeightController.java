@@ -71,15 +71,15 @@ public final class WeightController {
             "it keeps its load for now, because the servers of this pool have answered more load with 4xx or 5xx";
 
     private final Map<BackendId, ServerWeightState> servers = new HashMap<>();
-    private final SpilloverController preference = new SpilloverController();
+    private final SpilloverController spillover = new SpilloverController();
     private final List<RefusalGuard> guards =
             List.of(RefusalGuard.ofAllRefusals(), RefusalGuard.ofClientErrors(), RefusalGuard.ofServerErrors());
     private final SpareCapacityGuard capacity = new SpareCapacityGuard();
-    private final BaselineLatency normalLatency = new BaselineLatency();
+    private final BaselineLatency baseline = new BaselineLatency();
     private final Ewma rate = new Ewma();
     private final Ewma elsewhere = new Ewma();
     private final Ewma served = new Ewma();
-    private final Map<BackendId, SpilloverLimit> lenders = new HashMap<>();
+    private final Map<BackendId, SpilloverLimit> spilloverLimits = new HashMap<>();
     private double overloadedFor;
     private double caution = 1;
 
@@ -99,7 +99,7 @@ public final class WeightController {
      * @param delay how long the proxy takes to apply a weight
      */
     public PoolWeightAdjustments step(
-            List<ServerTrafficSample> members,
+            List<ServerTrafficSample> samples,
             Set<BackendId> ejected,
             Rules rules,
             LocalQueueingEvidence queue,
@@ -107,39 +107,40 @@ public final class WeightController {
             Duration delay) {
         double elapsed = Math.max(1, sinceLast.toNanos()) / 1e9;
         double lag = Math.max(elapsed, delay.toNanos() / 1e9);
-        record(members, elapsed);
+        record(samples, elapsed);
         Map<BackendId, String> kept =
-                kept(members, LoadShift.of(shares, members, ejected, queue.spread(), lag), elapsed);
-        Set<BackendId> needed = new HashSet<>(needed(members));
-        explain(needed, members, kept);
+                kept(samples, LoadShift.of(shares, samples, ejected, queue.spread(), lag), elapsed);
+        Set<BackendId> needed = new HashSet<>(needed(samples));
+        explain(needed, samples, kept);
         needed.addAll(kept.keySet());
         List<ServerTrafficSample> locals =
-                members.stream().filter(ServerTrafficSample::preferred).toList();
-        boolean prefers = !locals.isEmpty() && locals.size() < members.size();
+                samples.stream().filter(ServerTrafficSample::preferred).toList();
+        boolean prefers = !locals.isEmpty() && locals.size() < samples.size();
         boolean refused = locals.stream().map(ServerTrafficSample::id).anyMatch(kept::containsKey);
-        boolean noRoom =
-                refused || (!lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp));
+        boolean noRoom = refused
+                || (!spilloverLimits.isEmpty()
+                        && spilloverLimits.values().stream().allMatch(SpilloverLimit::isUsedUp));
         Optional<String> localShares =
-                prefers ? preference.next(localLoad(locals, rules), queue, noRoom, elapsed) : Optional.empty();
+                prefers ? spillover.next(localLoad(locals, rules), queue, noRoom, elapsed) : Optional.empty();
         Map<BackendId, ReducedWeight> lowered;
         if (localShares.isPresent() && queue.spread() != LocalQueueingEvidence.Spread.BY_WEIGHT) {
-            lowered = lend(members, queue.spread() == LocalQueueingEvidence.Spread.BY_LOAD_TOGETHER, elapsed);
+            lowered = spillOver(samples, queue.spread() == LocalQueueingEvidence.Spread.BY_LOAD_TOGETHER, elapsed);
         } else {
-            lenders.clear();
-            List<ServerTrafficSample> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
-            steer(serving, needed, rules, elapsed, lag);
+            spilloverLimits.clear();
+            List<ServerTrafficSample> serving = prefers && localShares.isEmpty() && standBy(samples) ? locals : samples;
+            adjust(serving, needed, rules, elapsed, lag);
             lowered = CanaryOverloadGuard.protect(serving, lowered());
         }
-        shares = new PoolWeightAdjustments(lowered, localShares, overload(members, elapsed), kept);
+        shares = new PoolWeightAdjustments(lowered, localShares, overload(samples, elapsed), kept);
         return shares;
     }
 
     /** Returns why each server must keep its load. */
-    private Map<BackendId, String> kept(List<ServerTrafficSample> members, LoadShift shift, double elapsed) {
+    private Map<BackendId, String> kept(List<ServerTrafficSample> samples, LoadShift shift, double elapsed) {
         Map<BackendId, String> kept = new HashMap<>();
-        guards.forEach(guard -> guard.step(members, shift, elapsed).forEach(kept::putIfAbsent));
-        capacity.step(members, shift, elapsed);
-        members.stream()
+        guards.forEach(guard -> guard.step(samples, shift, elapsed).forEach(kept::putIfAbsent));
+        capacity.step(samples, shift, elapsed);
+        samples.stream()
                 .filter(this::hasErrors)
                 .map(ServerTrafficSample::id)
                 .filter(id -> guards.stream().anyMatch(guard -> guard.excuses(id)))
@@ -152,40 +153,43 @@ public final class WeightController {
         return sample.suspicion().isPresent() || server(sample).errors().rate() > NOTABLE_ERRORS;
     }
 
-    /** Returns the servers whose load must not move. A pool that has refused one server's load would refuse another's. */
-    private Set<BackendId> needed(List<ServerTrafficSample> members) {
+    /**
+     * Returns the servers whose load must not move. A pool that has refused one server's load would refuse another's.
+     */
+    private Set<BackendId> needed(List<ServerTrafficSample> samples) {
         if (!refusesLoad()) {
             return Set.of();
         }
-        return members.stream()
+        return samples.stream()
                 .map(ServerTrafficSample::id)
                 .filter(id -> guards.stream().noneMatch(guard -> guard.isBroken(id)))
                 .collect(Collectors.toSet());
     }
 
     /** Gives a reason to the needed servers that are slow or have errors. The others need none. */
-    private void explain(Set<BackendId> needed, List<ServerTrafficSample> members, Map<BackendId, String> kept) {
-        double fastest = members.stream()
+    private void explain(Set<BackendId> needed, List<ServerTrafficSample> samples, Map<BackendId, String> kept) {
+        double fastest = samples.stream()
                 .map(sample -> server(sample).times())
                 .filter(ServerLatencyTracker::isKnown)
                 .mapToDouble(ServerLatencyTracker::mean)
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);
-        members.stream()
+        samples.stream()
                 .filter(sample -> needed.contains(sample.id()))
                 .filter(sample -> hasErrors(sample) || server(sample).times().exceeds(fastest))
                 .forEach(sample -> kept.putIfAbsent(sample.id(), NO_SPARE_CAPACITY));
     }
 
-    private Map<BackendId, ReducedWeight> lend(List<ServerTrafficSample> members, boolean together, double elapsed) {
+    private Map<BackendId, ReducedWeight> spillOver(
+            List<ServerTrafficSample> samples, boolean together, double elapsed) {
         servers.values().forEach(ServerWeightState::restore);
-        lenders.keySet().retainAll(servers.keySet());
+        spilloverLimits.keySet().retainAll(servers.keySet());
         Map<BackendId, ReducedWeight> lowered = new HashMap<>();
-        for (ServerTrafficSample sample : members) {
+        for (ServerTrafficSample sample : samples) {
             if (!sample.preferred()) {
-                SpilloverLimit room = lenders.computeIfAbsent(sample.id(), _ -> new SpilloverLimit());
-                room.step(server(sample), sample.times(), together, elapsed);
-                room.lowered().filter(_ -> !together).ifPresent(share -> lowered.put(sample.id(), share));
+                SpilloverLimit limit = spilloverLimits.computeIfAbsent(sample.id(), _ -> new SpilloverLimit());
+                limit.step(server(sample), sample.times(), together, elapsed);
+                limit.lowered().filter(_ -> !together).ifPresent(share -> lowered.put(sample.id(), share));
             }
         }
         return lowered;
@@ -219,17 +223,17 @@ public final class WeightController {
     /**
      * Returns true if the servers on other hosts get next to no clients, and not because their weights were lowered.
      */
-    private boolean standBy(List<ServerTrafficSample> members) {
+    private boolean standBy(List<ServerTrafficSample> samples) {
         return elsewhere.mean() < PREFERENCE_IN_FORCE
-                && members.stream()
+                && samples.stream()
                         .allMatch(sample -> sample.preferred() || server(sample).isWhole());
     }
 
-    private void record(List<ServerTrafficSample> members, double elapsed) {
-        servers.keySet().retainAll(members.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()));
+    private void record(List<ServerTrafficSample> samples, double elapsed) {
+        servers.keySet().retainAll(samples.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()));
         elsewhere.fade(elapsed / RATE_MEMORY);
-        PoolRequestTotals before = sum(members);
-        for (ServerTrafficSample sample : members) {
+        PoolRequestTotals before = sum(samples);
+        for (ServerTrafficSample sample : samples) {
             double answered = (double) sample.answered();
             elsewhere.add(sample.preferred() ? 0 : answered, answered);
             server(sample).times().add(sample.times(), elapsed, before.time(), before.scatter());
@@ -238,25 +242,25 @@ public final class WeightController {
         }
         served.fade(elapsed / RATE_MEMORY);
         served.add(
-                (double) members.stream()
+                (double) samples.stream()
                         .mapToLong(ServerTrafficSample::answered)
                         .sum(),
                 elapsed);
         rate.fade(elapsed / RATE_MEMORY);
         rate.add(
-                members.stream()
+                samples.stream()
                         .mapToDouble(sample -> (double) (sample.answered() + sample.failed()))
                         .sum(),
                 elapsed);
     }
 
-    private PoolRequestTotals sum(List<ServerTrafficSample> members) {
-        return members.stream()
+    private PoolRequestTotals sum(List<ServerTrafficSample> samples) {
+        return samples.stream()
                 .map(sample -> PoolRequestTotals.of(server(sample), true, 0, Double.MAX_VALUE))
                 .reduce(PoolRequestTotals.NONE, PoolRequestTotals::plus);
     }
 
-    private void steer(
+    private void adjust(
             List<ServerTrafficSample> serving, Set<BackendId> kept, Rules rules, double elapsed, double delay) {
         if (serving.size() < 2) {
             serving.forEach(sample -> server(sample).restore());
@@ -276,7 +280,7 @@ public final class WeightController {
             ServerTrafficSample sample = serving.get(at);
             if (kept.contains(sample.id())) {
                 server(sample).restore();
-            } else if (server(sample).steer(all.without(parts.get(at)), sample.suspicion(), step)) {
+            } else if (server(sample).adjust(all.without(parts.get(at)), sample.suspicion(), step)) {
                 caution = Math.min(2 * caution, MAX_CAUTION);
             }
         }
@@ -295,9 +299,9 @@ public final class WeightController {
                 .filter(ServerLatencyTracker::isKnown)
                 .toList();
         double typical = typicalTime(whole);
-        double normal = normalLatency.next(whole, typical, rate(), elapsed);
+        double normal = baseline.next(whole, typical, rate(), elapsed);
         Predicate<ServerTrafficSample> timed = comparable.and(
-                sample -> TOO_FAST * server(sample).times().steady() + PoolRequestTotals.UNFELT >= normal);
+                sample -> TOO_FAST * server(sample).times().steady() + PoolRequestTotals.NEGLIGIBLE >= normal);
         return serving.stream()
                 .map(sample -> PoolRequestTotals.of(server(sample), timed.test(sample), normal, UNTYPICAL * typical))
                 .toList();
@@ -338,14 +342,14 @@ public final class WeightController {
         return times.exceeds(unloaded) && rate() * times.mean() >= 2;
     }
 
-    private Optional<String> overload(List<ServerTrafficSample> members, double elapsed) {
-        boolean full = !members.isEmpty()
-                && members.stream()
+    private Optional<String> overload(List<ServerTrafficSample> samples, double elapsed) {
+        boolean full = !samples.isEmpty()
+                && samples.stream()
                         .allMatch(sample -> sample.busy()
                                 || queues(sample, server(sample).times().usual()));
         overloadedFor = Math.clamp(overloadedFor + (full ? Math.min(1, elapsed) : -elapsed), 0, OVERLOAD_AFTER);
         if (overloadedFor >= OVERLOAD_AFTER) {
-            return shares.overloaded().or(() -> Optional.of(evidence(members)));
+            return shares.overloaded().or(() -> Optional.of(evidence(samples)));
         }
         return shares.overloaded().filter(_ -> overloadedFor > 0);
     }

@@ -12,8 +12,8 @@ final class WeightFeedbackLoop {
     private static final double FIRST_SPEED = 3;
     private static final double CALM_SPEED = 0.3;
     // From a trickle, the whole share takes five seconds at least.
-    private static final double FASTEST_RISE = 0.22;
-    private static final double DEEPEST_CORRECTION = 0.9;
+    private static final double MAX_RISE = 0.22;
+    private static final double MAX_CORRECTION = 0.9;
 
     private double level = 1;
     private double share = 1;
@@ -39,8 +39,8 @@ final class WeightFeedbackLoop {
         age += time;
         boolean farTooHigh = level > 3 * pull.deserved();
         double speed = (farTooHigh ? 3 : 1) * CALM_SPEED + FIRST_SPEED / pull.lag() * Math.exp(-age);
-        level += Math.min(FASTEST_RISE * time, (pull.deserved() - level) * (1 - Math.exp(-speed * time)));
-        share = Math.clamp(level + Math.max(pull.correction(), -level * DEEPEST_CORRECTION), pull.min(), 1);
+        level += Math.min(MAX_RISE * time, (pull.deserved() - level) * (1 - Math.exp(-speed * time)));
+        share = Math.clamp(level + Math.max(pull.correction(), -level * MAX_CORRECTION), pull.min(), 1);
     }
 
     double level() {

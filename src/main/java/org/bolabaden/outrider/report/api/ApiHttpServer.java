@@ -45,7 +45,7 @@ public class ApiHttpServer implements AutoCloseable {
     private static final int MAX_LINE = 4_096;
     private static final int MAX_HEAD = 16_384;
     private static final int HANDSHAKE_SECONDS = 10;
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 1_000;
 
     private final Vertx vertx;
     private final Stages stages;
@@ -93,8 +93,8 @@ public class ApiHttpServer implements AutoCloseable {
                     + "; stop the program that uses it, or choose another address");
         }
         server = Optional.of(opened);
-        files.ifPresent(followed ->
-                vertx.setPeriodic(LOOK_MILLIS, tick -> vertx.executeBlocking(() -> look(followed, opened), false)));
+        files.ifPresent(followed -> vertx.setPeriodic(
+                POLL_MILLIS, tick -> vertx.executeBlocking(() -> reloadTls(followed, opened), false)));
     }
 
     /** Opens the command socket. A failure is reported as an event, and the rest of the sidecar carries on. */
@@ -126,22 +126,22 @@ public class ApiHttpServer implements AutoCloseable {
         return CallerResolver.isOperator(request) ? commands : connections;
     }
 
-    private Optional<ReloadingTlsFiles.Look> look(ReloadingTlsFiles followed, HttpServer opened) {
-        ReloadingTlsFiles.Look look = followed.look();
-        if (look instanceof ReloadingTlsFiles.Look.Renewed) {
+    private Optional<ReloadingTlsFiles.Result> reloadTls(ReloadingTlsFiles followed, HttpServer opened) {
+        ReloadingTlsFiles.Result result = followed.reload();
+        if (result instanceof ReloadingTlsFiles.Result.Renewed) {
             // The new certificate applies to new connections. Open ones are not interrupted.
             opened.updateSSLOptions(options(stages.settings().api().listen()).getSslOptions(), true)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
         }
-        TlsFileReloadEvents.of("api.tls", look).ifPresent(stages.events()::emit);
-        return Optional.of(look);
+        TlsFileReloadEvents.of("api.tls", result).ifPresent(stages.events()::emit);
+        return Optional.of(result);
     }
 
     /** Returns the CAs that must have signed a client's certificate, or empty if clients need none. */
     Optional<X509ExtendedTrustManager> callers() {
-        return files.flatMap(ReloadingTlsFiles::authorities);
+        return files.flatMap(ReloadingTlsFiles::cas);
     }
 
     private static HttpServerOptions plain() {
@@ -162,7 +162,7 @@ public class ApiHttpServer implements AutoCloseable {
             followed.credentials().ifPresent(own -> options.setKeyCertOptions(KeyCertOptions.wrap(own)));
             // A certificate is requested but not required, so that a client without one gets an explanation and local
             // health probes work.
-            followed.authorities()
+            followed.cas()
                     .ifPresent(trust ->
                             options.setTrustOptions(TrustOptions.wrap(trust)).setClientAuth(ClientAuth.REQUEST));
         });

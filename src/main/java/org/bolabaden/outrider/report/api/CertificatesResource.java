@@ -71,12 +71,12 @@ public class CertificatesResource {
     public CertificatesJson.Renewals renew(
             @Context HttpServerRequest request, @QueryParam("name") @Nullable String name) {
         writeAccess.require(request);
-        Optional<String> desired = Optional.ofNullable(name)
+        Optional<String> requested = Optional.ofNullable(name)
                 .filter(text -> !text.isEmpty())
                 .map(text -> HostPattern.parse(text).orElse(text).toLowerCase(Locale.ROOT));
-        List<CertificateNames> renewing = stages.orderer().renew(desired);
+        List<CertificateNames> renewing = stages.certificateOrders().renew(requested);
         if (renewing.isEmpty()) {
-            throw new ClientErrorException(whyNot(desired), Response.Status.CONFLICT);
+            throw new ClientErrorException(whyNot(requested), Response.Status.CONFLICT);
         }
         return new CertificatesJson.Renewals(
                 renewing.stream().map(CertificateNames::names).toList());
@@ -84,9 +84,9 @@ public class CertificatesResource {
 
     private String whyNot(Optional<String> name) {
         Optional<CertificateMetadata> imported = stages.certificates().held().stream()
-                .map(CertificateWithKey::facts)
-                .filter(one -> one.origin().method() == CertificateOrigin.Method.IMPORTED)
-                .filter(one -> name.map(one.names()::covers).orElse(true))
+                .map(CertificateWithKey::metadata)
+                .filter(certificate -> certificate.origin().method() == CertificateOrigin.Method.IMPORTED)
+                .filter(certificate -> name.map(certificate.names()::covers).orElse(true))
                 .findFirst();
         if (imported.isPresent()) {
             return "the certificate for " + imported.get().names() + " was "

@@ -46,7 +46,7 @@ public class CopiesResource {
     @Operation(summary = "Sends a probe to this node's copy of a service")
     public CopyTrial trial(@Context HttpServerRequest request, @PathParam("service") String service) {
         writeAccess.require(request);
-        ContainerProbeResult response = stages.frontDoor().askOwnCopy(service);
-        return new CopyTrial(response.outcome().word(), response.words());
+        ContainerProbeResult result = stages.frontDoor().probeOwnCopy(service);
+        return new CopyTrial(result.outcome().word(), result.text());
     }
 }

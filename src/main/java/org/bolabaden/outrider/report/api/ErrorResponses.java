@@ -23,9 +23,9 @@ class ErrorResponses {
     Response refused(WebApplicationException refused) {
         Response problem = problem(refused.getResponse().getStatus(), Optional.ofNullable(refused.getMessage()));
         // Keep the WWW-Authenticate header, which says what credentials are required and carries the nonce for peers.
-        List<Object> desired = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
-        if (desired != null) {
-            problem.getHeaders().put(HttpHeaders.WWW_AUTHENTICATE, desired);
+        List<Object> challenges = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
+        if (challenges != null) {
+            problem.getHeaders().put(HttpHeaders.WWW_AUTHENTICATE, challenges);
         }
         return problem;
     }

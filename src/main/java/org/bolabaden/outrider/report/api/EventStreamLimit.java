@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 @ApplicationScoped
 class EventStreamLimit {
-    static final int MAX = 64;
+    static final int MAX_STREAMS = 64;
 
-    private final AtomicInteger anybody = new AtomicInteger();
+    private final AtomicInteger clients = new AtomicInteger();
     private final AtomicInteger commands = new AtomicInteger();
 
     /**
@@ -23,11 +23,11 @@ class EventStreamLimit {
      * @throws ServiceUnavailableException when there are too many streams
      */
     Runnable enter(boolean operator) {
-        AtomicInteger present = operator ? commands : anybody;
-        if (present.incrementAndGet() > MAX) {
+        AtomicInteger present = operator ? commands : clients;
+        if (present.incrementAndGet() > MAX_STREAMS) {
             present.decrementAndGet();
-            throw new ServiceUnavailableException(
-                    MAX + " clients are already following the events: close one, or read the list without following");
+            throw new ServiceUnavailableException(MAX_STREAMS
+                    + " clients are already following the events: close one, or read the list without following");
         }
         return present::decrementAndGet;
     }

@@ -29,11 +29,11 @@ import org.jboss.resteasy.reactive.RestStreamElementType;
 @Tag(name = "Events Resource")
 public class EventsResource {
     private final Stages stages;
-    private final EventStreamLimit readers;
+    private final EventStreamLimit streamLimit;
 
-    EventsResource(Stages stages, EventStreamLimit readers) {
+    EventsResource(Stages stages, EventStreamLimit streamLimit) {
         this.stages = stages;
-        this.readers = readers;
+        this.streamLimit = streamLimit;
     }
 
     /** The last events, the oldest first, in the form of the log's lines. */
@@ -72,7 +72,7 @@ public class EventsResource {
     @APIResponse(responseCode = "503", description = "Too many clients follow the events")
     public Multi<String> follow(@Context HttpServerRequest request) {
         EventJson json = json();
-        Runnable leave = readers.enter(CallerResolver.isOperator(request));
+        Runnable leave = streamLimit.enter(CallerResolver.isOperator(request));
         return Multi.createFrom()
                 .<RecordedEvent>emitter(
                         emitter -> emitter.onTermination(stages.events().follow(emitter::emit)),

@@ -40,8 +40,8 @@ public class GzipInterceptor implements WriterInterceptor {
 
     /** Returns whether an Accept-Encoding header allows gzip. A weight of {@code q=0} refuses it. */
     static boolean takesGzip(String accepted) {
-        for (String one : accepted.toLowerCase(Locale.ROOT).split(",", -1)) {
-            String[] parts = one.strip().split("\\s*;\\s*", 2);
+        for (String encoding : accepted.toLowerCase(Locale.ROOT).split(",", -1)) {
+            String[] parts = encoding.strip().split("\\s*;\\s*", 2);
             if (parts[0].equals("gzip")) {
                 return parts.length == 1 || !parts[1].matches("q=0(\\.0*)?");
             }

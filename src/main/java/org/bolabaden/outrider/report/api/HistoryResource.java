@@ -37,7 +37,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History Resource")
 public class HistoryResource {
-    private static final int MAX = 1_000;
+    private static final int MAX_LIMIT = 1_000;
 
     private final Stages stages;
 
@@ -80,8 +80,8 @@ public class HistoryResource {
     }
 
     private static int checked(int limit) {
-        if (limit < 1 || limit > MAX) {
-            throw new BadRequestException("limit is " + limit + ", expected 1 to " + MAX);
+        if (limit < 1 || limit > MAX_LIMIT) {
+            throw new BadRequestException("limit is " + limit + ", expected 1 to " + MAX_LIMIT);
         }
         return limit;
     }
@@ -115,7 +115,7 @@ public class HistoryResource {
         Map<String, Optional<String>> backends = new HashMap<>();
         stages.haproxy()
                 .filter(_ -> stages.settings().haproxy().observed())
-                .ifPresent(haproxy -> haproxy.steering()
+                .ifPresent(haproxy -> haproxy.managed()
                         .backends()
                         .forEach((service, backend) -> backends.put(
                                 backend,

@@ -100,8 +100,8 @@ public final class OpenApiDefaultsFilter implements OASFilter {
     }
 
     /**
-     * The scanner takes an {@code Optional} for a field that may be null. Responses leave such a field out, and have all
-     * others.
+     * The scanner takes an {@code Optional} for a field that may be null. Responses leave such a field out, and have
+     * all others.
      */
     private static void describeAbsence(Schema record, boolean hasAllOthers) {
         for (Map.Entry<String, Schema> field :

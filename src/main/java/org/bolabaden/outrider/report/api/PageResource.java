@@ -22,17 +22,17 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Gzipped
 public class PageResource {
     private static final int MAX_CAUSES = 10;
-    private static final String NO_VERDICT = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
+    private static final String NO_OVERVIEW = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
 
-    private final StatusPageAssets files;
+    private final StatusPageAssets assets;
 
     private final Stages stages;
     private final String policy;
     private final String document;
 
-    PageResource(StatusPageAssets files, Stages stages) {
+    PageResource(StatusPageAssets assets, Stages stages) {
         this.stages = stages;
-        this.files = files;
+        this.assets = assets;
         // The style is inlined in the document, so that the first paint waits for no other request.
         String style = named("style.css").content();
         String hash =
@@ -58,10 +58,10 @@ public class PageResource {
                                 HtmlEscaper.text(cause.why()),
                                 HtmlEscaper.text(cause.next())))
                 .collect(Collectors.joining());
-        String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
+        String overviewHtml = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
                 .formatted(overview.condition().word(), HtmlEscaper.text(overview.headline()), causes);
         return file(
-                StatusPageAssets.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)),
+                StatusPageAssets.PageFile.of(named("index.html").type(), document.replace(NO_OVERVIEW, overviewHtml)),
                 request);
     }
 
@@ -74,7 +74,7 @@ public class PageResource {
     }
 
     private StatusPageAssets.PageFile named(String name) {
-        return files.of(name).orElseThrow(() -> new NotFoundException("the status page has no file named " + name));
+        return assets.of(name).orElseThrow(() -> new NotFoundException("the status page has no file named " + name));
     }
 
     private Response file(StatusPageAssets.PageFile file, Request request) {

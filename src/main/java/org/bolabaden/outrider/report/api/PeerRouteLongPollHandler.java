@@ -56,24 +56,24 @@ class PeerRouteLongPollHandler {
             return;
         }
         Context loop = vertx.getOrCreateContext();
-        Runnable one = () -> loop.runOnContext(_ -> next.run());
-        waiting.add(one);
+        Runnable resume = () -> loop.runOnContext(_ -> next.run());
+        waiting.add(resume);
         // Compare only after the request is registered, so that a change at this very moment is not missed.
         if (knows(
                 request.getHeader("If-None-Match"),
                 discovery.own(),
                 discovery.healthyRoutes().routes())) {
-            vertx.setTimer(millis, over -> waiting.release(one));
+            vertx.setTimer(millis, over -> waiting.release(resume));
         } else {
-            waiting.release(one);
+            waiting.release(resume);
         }
     }
 
     private static long timeout(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader(PeerReportCollector.WAIT))
-                .filter(desired -> request.path().equals(NodeReportJson.PATH)
-                        && MILLIS.matcher(desired).matches())
-                .map(desired -> Math.min(Long.parseLong(desired), MAX_MILLIS))
+                .filter(header -> request.path().equals(NodeReportJson.PATH)
+                        && MILLIS.matcher(header).matches())
+                .map(header -> Math.min(Long.parseLong(header), MAX_MILLIS))
                 .orElse(0L);
     }
 
@@ -82,14 +82,14 @@ class PeerRouteLongPollHandler {
      * healthy, so that a long poll can tell whether the peer already knows both.
      */
     static String tag(String content, NodeReport report) {
-        return '"' + content + end(report.offers(), report.healthyRoutes());
+        return '"' + content + end(report.routes(), report.healthyRoutes());
     }
 
-    private boolean knows(@Nullable String tag, Optional<NodeRoutes> offers, Set<String> healthyRoutes) {
-        return tag != null && tag.endsWith(ownEnd.of(List.of(offers, healthyRoutes), () -> end(offers, healthyRoutes)));
+    private boolean knows(@Nullable String tag, Optional<NodeRoutes> routes, Set<String> healthyRoutes) {
+        return tag != null && tag.endsWith(ownEnd.of(List.of(routes, healthyRoutes), () -> end(routes, healthyRoutes)));
     }
 
-    private static String end(Optional<NodeRoutes> offers, Set<String> healthyRoutes) {
-        return "-" + Integer.toHexString(31 * offers.hashCode() + healthyRoutes.hashCode()) + '"';
+    private static String end(Optional<NodeRoutes> routes, Set<String> healthyRoutes) {
+        return "-" + Integer.toHexString(31 * routes.hashCode() + healthyRoutes.hashCode()) + '"';
     }
 }

@@ -83,7 +83,7 @@ public class PeersResource {
             description = "This node has lost its saved state, and has not listed its containers yet; retry later")
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
-        PeerAuthentication.Visitor client = authentication.admit(request);
+        PeerAuthentication.Client client = authentication.admit(request);
         if (authentication.admission(request) == PeerAdmission.REMOVED) {
             client.requireMeans(stages.settings().node());
             return removal(client);
@@ -95,9 +95,9 @@ public class PeersResource {
         NodeReport own = stages.report();
         client.requireMeans(own.node());
         Optional.ofNullable(request.getHeader(ProbeRequestCountExchange.HEADER))
-                .ifPresent(stages.peers().checkNotices()::heard);
+                .ifPresent(stages.peers().probeCounts()::heard);
         Written now = written(Optional.ofNullable(request.getHeader(PeerReportCollector.ABOUT))
-                .map(this::heardOf)
+                .map(this::relayedReport)
                 .orElse(own));
         boolean same = now.tag().equals(known);
         Response.ResponseBuilder response =
@@ -112,7 +112,7 @@ public class PeersResource {
      * Returns the response that tells a node of its removal, with a proof, so that no stranger can make a node
      * withdraw.
      */
-    private static Response removal(PeerAuthentication.Visitor client) {
+    private static Response removal(PeerAuthentication.Client client) {
         String body = ErrorResponses.json(FORBIDDEN, PeerAdmission.REMOVED.refusal());
         Response.ResponseBuilder response = Response.status(FORBIDDEN)
                 .entity(body)
@@ -127,11 +127,11 @@ public class PeersResource {
      * Returns another node's report only if this node reaches it directly, so that no report circulates or outlives its
      * node.
      */
-    private NodeReport heardOf(String node) {
-        return stages.peers().fleet().members().stream()
+    private NodeReport relayedReport(String node) {
+        return stages.peers().fleet().all().stream()
                 .filter(peer -> peer.node().value().equals(node) && peer.answersDirectly())
-                .flatMap(peer -> peer.view().stream())
-                .map(report -> report.toldAt(Instant.now()))
+                .flatMap(peer -> peer.lastReport().stream())
+                .map(report -> report.sentAt(Instant.now()))
                 .findFirst()
                 .orElseThrow(() -> new NotFoundException("this sidecar cannot reach the requested node"));
     }

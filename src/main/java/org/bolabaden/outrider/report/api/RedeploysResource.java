@@ -172,7 +172,7 @@ public class RedeploysResource {
     public HoldResult release(@Context HttpServerRequest request, @PathParam("id") String id) {
         writeAccess.require(request);
         HoldTable.Counts counts = take(() -> holds.release(id));
-        return new HoldResult(counts.waited(), counts.max().toMillis(), counts.turnedAway());
+        return new HoldResult(counts.waited(), counts.maxWait().toMillis(), counts.turnedAway());
     }
 
     @DELETE

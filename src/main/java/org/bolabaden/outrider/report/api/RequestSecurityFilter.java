@@ -51,17 +51,17 @@ class RequestSecurityFilter {
     private static final List<String> CHALLENGES =
             List.of("Basic realm=\"Outrider\", charset=\"UTF-8\"", "Bearer realm=\"Outrider\"");
 
-    private final ApiHttpServer listener;
+    private final ApiHttpServer server;
     private final CallerResolver callers;
-    private final ReadAccess readers;
-    private final PeerRouteLongPollHandler peers;
+    private final ReadAccess readAccess;
+    private final PeerRouteLongPollHandler longPolls;
 
     RequestSecurityFilter(
-            ApiHttpServer listener, CallerResolver callers, ReadAccess readers, PeerRouteLongPollHandler peers) {
-        this.readers = readers;
-        this.peers = peers;
+            ApiHttpServer server, CallerResolver callers, ReadAccess readAccess, PeerRouteLongPollHandler longPolls) {
+        this.readAccess = readAccess;
+        this.longPolls = longPolls;
         this.callers = callers;
-        this.listener = listener;
+        this.server = server;
     }
 
     void open(@Observes Filters filters) {
@@ -70,13 +70,13 @@ class RequestSecurityFilter {
 
     private void pass(RoutingContext context) {
         HttpServerRequest request = context.request();
-        ConnectionTimeouts connections = listener.connections(request);
+        ConnectionTimeouts connections = server.connections(request);
         connections.requested(context);
         context.addHeadersEndHandler(written -> harden(context.response()));
         String host = request.getHeader("Host");
         // A client of the command socket is not a browser and has no certificate, so both checks are skipped.
         boolean operator = CallerResolver.isOperator(request);
-        if (!operator && host != null && !isForProbes(request) && !listener.isCalled(host)) {
+        if (!operator && host != null && !isForProbes(request) && !server.isCalled(host)) {
             refuse(
                     context,
                     MISDIRECTED,
@@ -91,9 +91,9 @@ class RequestSecurityFilter {
                         if (isHealth(request)) {
                             context.next();
                         } else {
-                            readers.decide(
+                            readAccess.decide(
                                     context,
-                                    () -> peers.await(request, () -> connections.inTurn(context)),
+                                    () -> longPolls.await(request, () -> connections.enqueue(context)),
                                     refusal -> refuse(context, refusal));
                         }
                     },
@@ -117,18 +117,18 @@ class RequestSecurityFilter {
      * the certificate or its CA.
      */
     private boolean hasTrustedCertificate(HttpServerRequest request) {
-        Optional<X509ExtendedTrustManager> authorities = listener.callers();
-        if (authorities.isEmpty()) {
+        Optional<X509ExtendedTrustManager> cas = server.callers();
+        if (cas.isEmpty()) {
             return true;
         }
-        if (hasTrustedCertificate(request.sslSession(), authorities.get())) {
-            listener.connections(request).proven(request);
+        if (hasTrustedCertificate(request.sslSession(), cas.get())) {
+            server.connections(request).proven(request);
             return true;
         }
         return isHealth(request) && callers.isMonitorHere(request);
     }
 
-    private static boolean hasTrustedCertificate(@Nullable SSLSession session, X509ExtendedTrustManager authorities) {
+    private static boolean hasTrustedCertificate(@Nullable SSLSession session, X509ExtendedTrustManager cas) {
         if (session == null) {
             return false;
         }
@@ -140,7 +140,7 @@ class RequestSecurityFilter {
             if (chain.length == 0) {
                 return false;
             }
-            authorities.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+            cas.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
             return true;
         } catch (SSLPeerUnverifiedException | CertificateException nobody) {
             return false;

@@ -46,14 +46,14 @@ public class SealedCertificateResource {
     @APIResponse(responseCode = "200", description = "The sealed certificate")
     @APIResponse(responseCode = "404", description = "This node shares no such certificate")
     public String sealed(@Context HttpServerRequest request, @PathParam("fingerprint") String fingerprint) {
-        String askersKey = Objects.requireNonNullElse(request.getHeader(EncryptedKeyExchange.HEADER), "");
-        PeerAuthentication.Proven asked =
-                authentication.admitProof(request, EncryptedKeyExchange.keyOf(token(), fingerprint, askersKey));
+        String peerKey = Objects.requireNonNullElse(request.getHeader(EncryptedKeyExchange.HEADER), "");
+        PeerAuthentication.Proven proven =
+                authentication.admitProof(request, EncryptedKeyExchange.keyOf(token(), fingerprint, peerKey));
         String text = stages.certificates()
                 .textForPeer(fingerprint)
                 .orElseThrow(() -> new NotFoundException("this node holds no certificate with that fingerprint"));
         try {
-            return new EncryptedKeyExchange().close(text, asked.key(), asked.nonces(), askersKey);
+            return new EncryptedKeyExchange().close(text, proven.key(), proven.nonces(), peerKey);
         } catch (GeneralSecurityException unusable) {
             throw new BadRequestException(EncryptedKeyExchange.HEADER + " is not an X25519 key");
         }

@@ -43,12 +43,12 @@ public class SealedRegistryResource {
     @APIResponse(responseCode = "200", description = "The sealed files")
     @APIResponse(responseCode = "404", description = "This node does not share services.yaml")
     public String edition(@Context HttpServerRequest request) {
-        String askersKey = Objects.requireNonNullElse(request.getHeader(EncryptedKeyExchange.HEADER), "");
-        PeerAuthentication.Proven asked = authentication.admitProof(
-                request, EncryptedKeyExchange.keyOf(token(), EncryptedKeyExchange.REGISTRY, askersKey));
+        String peerKey = Objects.requireNonNullElse(request.getHeader(EncryptedKeyExchange.HEADER), "");
+        PeerAuthentication.Proven proven = authentication.admitProof(
+                request, EncryptedKeyExchange.keyOf(token(), EncryptedKeyExchange.REGISTRY, peerKey));
         try {
             return new EncryptedKeyExchange()
-                    .close(stages.editions().textForPeer(), asked.key(), asked.nonces(), askersKey);
+                    .close(stages.replication().textForPeer(), proven.key(), proven.nonces(), peerKey);
         } catch (IOException unreadable) {
             throw new NotFoundException("this node cannot read its copy of services.yaml in state_dir");
         } catch (GeneralSecurityException unusable) {
@@ -57,7 +57,7 @@ public class SealedRegistryResource {
     }
 
     private PeerHmacKey token() {
-        if (stages.editions().edition().isEmpty()) {
+        if (stages.replication().version().isEmpty()) {
             throw new NotFoundException(
                     "this node does not share services.yaml: its distribution.yaml lacks 'method: peers'");
         }

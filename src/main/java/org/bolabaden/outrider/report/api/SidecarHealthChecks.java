@@ -29,7 +29,7 @@ class SidecarHealthChecks {
     @Liveness
     HealthCheck probing() {
         return () -> HealthCheckResponse.named("probes")
-                .status(stages.sharing().isChecking())
+                .status(stages.checkDeduplicator().isChecking())
                 .build();
     }
 

@@ -22,23 +22,23 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
  * of the record's names have an expired certificate. A single forgotten name among many is not enough: all nodes but
  * one would withdraw, and no client would gain.
  *
- * @param responses the handshake result for each name
+ * @param results the handshake result for each name
  * @param held the fleet's certificates that this node has
- * @param offered those that its peers have
+ * @param atPeers those that its peers have
  */
 record CertificateComparison(
-        Map<String, TlsHandshakeResult> responses,
+        Map<String, TlsHandshakeResult> results,
         List<CertificateMetadata> held,
-        List<CertificateMetadata> offered,
+        List<CertificateMetadata> atPeers,
         Instant now) {
     /** The names for which the fleet has a valid certificate, but this node does not present it. */
     Set<String> missing() {
-        Stream<String> ofFleet = offered.stream().flatMap(one -> one.names().names().stream());
-        return Stream.concat(responses.keySet().stream(), ofFleet)
-                .filter(name -> switch (answer(name)) {
-                    case TlsHandshakeResult.Silent unknown -> covers(offered, name) && !covers(held, name);
-                    case TlsHandshakeResult response ->
-                        !response.isGood(now) && (covers(held, name) || covers(offered, name));
+        Stream<String> ofFleet = atPeers.stream().flatMap(certificate -> certificate.names().names().stream());
+        return Stream.concat(results.keySet().stream(), ofFleet)
+                .filter(name -> switch (result(name)) {
+                    case TlsHandshakeResult.Silent unknown -> covers(atPeers, name) && !covers(held, name);
+                    case TlsHandshakeResult result ->
+                        !result.isGood(now) && (covers(held, name) || covers(atPeers, name));
                 })
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -48,14 +48,14 @@ record CertificateComparison(
      * presents an expired one, or presents none or an older one although this node holds a better one.
      */
     boolean doubts(String name) {
-        return switch (answer(name)) {
+        return switch (result(name)) {
             case TlsHandshakeResult.Silent unknown -> true;
             case TlsHandshakeResult.HasNone none -> holds(name);
             case TlsHandshakeResult.Shows(PresentedCertificate shown) ->
                 shown.isExpired(now)
                         || held.stream()
-                                .anyMatch(one -> one.names().equals(shown.names())
-                                        && one.notBefore().isAfter(shown.notBefore()));
+                                .anyMatch(certificate -> certificate.names().equals(shown.names())
+                                        && certificate.notBefore().isAfter(shown.notBefore()));
         };
     }
 
@@ -64,8 +64,7 @@ record CertificateComparison(
      * passed through to a backend that is down.
      */
     boolean isProxyDown() {
-        return responses.size() > 1
-                && responses.values().stream().allMatch(TlsHandshakeResult.Silent.class::isInstance);
+        return results.size() > 1 && results.values().stream().allMatch(TlsHandshakeResult.Silent.class::isInstance);
     }
 
     boolean holds(String name) {
@@ -73,7 +72,9 @@ record CertificateComparison(
     }
 
     private boolean covers(List<CertificateMetadata> certificates, String name) {
-        return certificates.stream().anyMatch(one -> one.names().covers(name) && CertificateRanking.isValid(one, now));
+        return certificates.stream()
+                .anyMatch(certificate ->
+                        certificate.names().covers(name) && CertificateRanking.isValid(certificate, now));
     }
 
     /**
@@ -82,12 +83,12 @@ record CertificateComparison(
      * @param missing the names of {@link #missing} that have been missing for long enough
      */
     Optional<String> against(String record, Set<String> missing) {
-        List<String> shown = responses.keySet().stream()
-                .filter(name -> leadsHere(record, name) && answer(name).shown().isPresent())
+        List<String> shown = results.keySet().stream()
+                .filter(name -> leadsHere(record, name) && result(name).shown().isPresent())
                 .sorted()
                 .toList();
         List<String> expired =
-                shown.stream().filter(name -> answer(name).isExpired(now)).toList();
+                shown.stream().filter(name -> result(name).isExpired(now)).toList();
         if (!expired.isEmpty() && 2 * expired.size() >= shown.size()) {
             return Optional.of("this node shows an expired certificate for " + expired.getFirst());
         }
@@ -97,8 +98,8 @@ record CertificateComparison(
                 .map(name -> "this node does not serve the fleet's certificate for " + name);
     }
 
-    private TlsHandshakeResult answer(String name) {
-        return responses.getOrDefault(name, new TlsHandshakeResult.Silent());
+    private TlsHandshakeResult result(String name) {
+        return results.getOrDefault(name, new TlsHandshakeResult.Silent());
     }
 
     /**
@@ -111,11 +112,11 @@ record CertificateComparison(
 
     /** Returns the presented certificates that end soon or have ended, in the order of their first names. */
     List<PresentedCertificate> endingSoon() {
-        return responses.entrySet().stream()
-                .filter(one -> one.getValue() instanceof TlsHandshakeResult.Shows(PresentedCertificate shown)
+        return results.entrySet().stream()
+                .filter(entry -> entry.getValue() instanceof TlsHandshakeResult.Shows(PresentedCertificate shown)
                         && shown.endsSoon(now))
                 .sorted(Map.Entry.comparingByKey())
-                .flatMap(one -> one.getValue().shown().stream())
+                .flatMap(entry -> entry.getValue().shown().stream())
                 .distinct()
                 .toList();
     }
@@ -123,8 +124,8 @@ record CertificateComparison(
     /** Returns each certificate that the proxy presents, with the names for which it does. */
     Map<PresentedCertificate, List<String>> shown() {
         Map<PresentedCertificate, List<String>> all = new LinkedHashMap<>();
-        new TreeMap<>(responses)
-                .forEach((name, response) -> response.shown()
+        new TreeMap<>(results)
+                .forEach((name, result) -> result.shown()
                         .ifPresent(certificate -> all.computeIfAbsent(certificate, first -> new ArrayList<>())
                                 .add(name)));
         return all;

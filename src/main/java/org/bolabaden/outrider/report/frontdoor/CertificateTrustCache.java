@@ -24,11 +24,11 @@ final class CertificateTrustCache {
      *
      * @return true if the results were forgotten
      */
-    boolean follow(List<Path> authorities) {
+    boolean follow(List<Path> caFiles) {
         List<FileAttributesFingerprint> now =
-                authorities.stream().map(FileAttributesFingerprint::of).toList();
-        if (!authorities.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
-            files = authorities;
+                caFiles.stream().map(FileAttributesFingerprint::of).toList();
+        if (!caFiles.equals(files) || !now.equals(versions) || outdated.hasPassed()) {
+            files = caFiles;
             versions = now;
             outdated = Deadline.after(KEPT);
             trusted.clear();

@@ -7,8 +7,8 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
 /**
- * How many requests of one request path a proxy has served and failed since it began to count. Redirects and refusals are
- * neither.
+ * How many requests of one request path a proxy has served and failed since it began to count. Redirects and refusals
+ * are neither.
  *
  * @param refused the responses with 403 or 404, which only Traefik counts
  * @param forbidden those of them with 403

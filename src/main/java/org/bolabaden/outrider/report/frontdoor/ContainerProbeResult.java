@@ -7,9 +7,9 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 /**
  * What this node's containers of a service have answered to a request that went round the proxy.
  *
- * @param words the request and its response, or why there is none
+ * @param text the request and its response, or why there is none
  */
-public record ContainerProbeResult(Outcome outcome, String words) {
+public record ContainerProbeResult(Outcome outcome, String text) {
     /** From the worst to the best. */
     public enum Outcome implements LowerCaseEnum {
         /** A container refuses connections, or fails a request that has worked before. */
@@ -20,13 +20,13 @@ public record ContainerProbeResult(Outcome outcome, String words) {
     }
 
     /** The requests for one request path's containers, and whether its page has worked and was found. */
-    record Question(List<FrontDoorProbe> containers, boolean worked, boolean found) {}
+    record ContainerProbes(List<FrontDoorProbe> containers, boolean worked, boolean found) {}
 
     /** Probes each container, and returns the worst result. Blocks. */
-    static ContainerProbeResult ask(List<Question> requests) {
-        return requests.stream()
-                .flatMap(request ->
-                        request.containers().stream().map(probe -> of(request, probe, FrontDoorClient.send(probe))))
+    static ContainerProbeResult probe(List<ContainerProbes> all) {
+        return all.stream()
+                .flatMap(probes ->
+                        probes.containers().stream().map(probe -> of(probes, probe, FrontDoorClient.send(probe))))
                 .min(Comparator.comparing(ContainerProbeResult::outcome))
                 .orElse(new ContainerProbeResult(
                         Outcome.UNKNOWN,
@@ -34,14 +34,14 @@ public record ContainerProbeResult(Outcome outcome, String words) {
                                 + " or none that Outrider is allowed to probe"));
     }
 
-    private static ContainerProbeResult of(Question request, FrontDoorProbe probe, FrontDoorResult result) {
+    private static ContainerProbeResult of(ContainerProbes probes, FrontDoorProbe probe, FrontDoorResult result) {
         Outcome outcome =
                 switch (result.kind()) {
-                    case ANSWERED -> result.status() == 404 && request.found() ? Outcome.FAILS : Outcome.SERVES;
+                    case ANSWERED -> result.status() == 404 && probes.found() ? Outcome.FAILS : Outcome.SERVES;
                     case REFUSED -> Outcome.FAILS;
-                    case FAILED, UNCLEAR, SILENT, CLOSED -> request.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
+                    case FAILED, UNCLEAR, SILENT, CLOSED -> probes.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
                     case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
                 };
-        return new ContainerProbeResult(outcome, probe + " " + result.words());
+        return new ContainerProbeResult(outcome, probe + " " + result.text());
     }
 }

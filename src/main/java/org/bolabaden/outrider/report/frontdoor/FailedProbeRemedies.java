@@ -24,7 +24,7 @@ final class FailedProbeRemedies {
         return failure.with(
                 failure.result(),
                 failure.step(),
-                PathObservation.ofMiddlewares(path.application().guards().deciding()) + ": " + failure.seen()
+                PathObservation.ofMiddlewares(path.application().accessControl().deciding()) + ": " + failure.seen()
                         + ", although the container answers",
                 "Read the logs of Traefik, and of the bouncer or auth server that the middleware asks.");
     }
@@ -56,7 +56,7 @@ final class FailedProbeRemedies {
                 .with(
                         PathObservation.Result.ERRORS,
                         RequestPathStep.CONTAINER,
-                        "its checks pass, but " + errors.words(),
+                        "its checks pass, but " + errors.text(),
                         "Look at the application's log, and at what it depends on, such as its database.")
                 .met();
     }

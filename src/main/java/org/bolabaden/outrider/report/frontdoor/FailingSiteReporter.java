@@ -29,14 +29,15 @@ final class FailingSiteReporter {
     }
 
     /** @param unseen the names whose HAProxy does not answer, so that nothing can show their recovery */
-    void follow(List<PathObservation> evidence, Set<String> unseen, Plan plan) {
+    void follow(List<PathObservation> observations, Set<String> unseen, Plan plan) {
         Map<String, String> reasons = new TreeMap<>();
-        evidence.stream()
-                .filter(way -> way.metByClients()
-                        || (way.result() == PathObservation.Result.PENDING
-                                && (way.step() == RequestPathStep.CONTAINER || unseen.contains(way.name()))
-                                && failing.contains(way.name())))
-                .forEach(way -> reasons.putIfAbsent(way.name(), way.seen()));
+        observations.stream()
+                .filter(observation -> observation.metByClients()
+                        || (observation.result() == PathObservation.Result.PENDING
+                                && (observation.step() == RequestPathStep.CONTAINER
+                                        || unseen.contains(observation.name()))
+                                && failing.contains(observation.name())))
+                .forEach(observation -> reasons.putIfAbsent(observation.name(), observation.seen()));
         failing = reasons.keySet();
         FaultTracker.Changes<String> changes = tracker.update(failing);
         changes.begun()
@@ -52,7 +53,7 @@ final class FailingSiteReporter {
     private void emit(Event event, String name, Plan plan) {
         Event named = event.service(name);
         events.emit(plan.services().values().stream()
-                .filter(one -> one.service().name().value().equals(name))
+                .filter(planned -> planned.service().name().value().equals(name))
                 .findFirst()
                 .flatMap(ServicePlan::allMuted)
                 .map(named::muted)

@@ -31,7 +31,7 @@ final class FrontDoorClient {
 
     private static final int CONNECT_MILLIS = 2_000;
     // A PHP application on a small machine takes seconds for a page.
-    private static final Duration SLOWEST_PAGE = Duration.ofSeconds(10);
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
     // A proxy that has no server for a connection closes it at once.
     private static final int HELD_MILLIS = 200;
     private static final int BODY_BYTES = 1_000;
@@ -44,8 +44,8 @@ final class FrontDoorClient {
 
     /** The response to one request, and the request that follows it. */
     private record Reply(FrontDoorResult result, Optional<FrontDoorProbe> next) {
-        static Reply without(Kind kind, String words) {
-            return new Reply(FrontDoorResult.without(kind, words), Optional.empty());
+        static Reply without(Kind kind, String text) {
+            return new Reply(FrontDoorResult.without(kind, text), Optional.empty());
         }
     }
 
@@ -55,7 +55,7 @@ final class FrontDoorClient {
         if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(FrontDoorClient::isOpen)) {
             return FrontDoorResult.without(Kind.NOT_SENT, "is not sent, since the application may be scaled to zero");
         }
-        if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(FrontDoorClient::isDead)) {
+        if (!terms.authServers().isEmpty() && terms.authServers().stream().noneMatch(FrontDoorClient::isDead)) {
             return FrontDoorResult.without(Kind.NOT_SENT, "is not sent, since the site requires authentication");
         }
         try {
@@ -67,10 +67,10 @@ final class FrontDoorClient {
 
     /** Any HTTP server answers this request by itself, so it is no attempt to log in, and wakes no application. */
     private static boolean isDead(Endpoint authServer) {
-        Kind response = once(FrontDoorProbe.request(authServer, false, authServer.toString(), WHOLE_SERVER))
+        Kind kind = once(FrontDoorProbe.request(authServer, false, authServer.toString(), WHOLE_SERVER))
                 .result()
                 .kind();
-        return response == Kind.REFUSED || response == Kind.SILENT;
+        return kind == Kind.REFUSED || kind == Kind.SILENT;
     }
 
     private static FrontDoorResult follow(FrontDoorProbe first) {
@@ -117,11 +117,11 @@ final class FrontDoorClient {
         try {
             return switch (probe.scheme()) {
                 case TCP -> hold(socket);
-                case HTTP -> ask(socket, probe);
-                case HTTPS -> ask(secured(socket, probe.host()), probe);
+                case HTTP -> send(socket, probe);
+                case HTTPS -> send(secured(socket, probe.host()), probe);
             };
         } catch (SocketTimeoutException late) {
-            return Reply.without(Kind.SILENT, "gets no answer in " + SLOWEST_PAGE.toSeconds() + " s");
+            return Reply.without(Kind.SILENT, "gets no answer in " + PAGE_TIMEOUT.toSeconds() + " s");
         } catch (IOException | IllegalArgumentException broken) {
             String why = String.valueOf(broken.getMessage());
             return why.contains("certificate_required") || why.contains("bad_certificate")
@@ -151,17 +151,17 @@ final class FrontDoorClient {
     }
 
     private static Socket secured(Socket plain, String host) throws IOException {
-        plain.setSoTimeout((int) SLOWEST_PAGE.toMillis());
+        plain.setSoTimeout((int) PAGE_TIMEOUT.toMillis());
         plain.setTcpNoDelay(true);
         return TLS.secure(plain, host);
     }
 
-    private static Reply ask(Socket socket, FrontDoorProbe probe) throws IOException {
-        try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(SLOWEST_PAGE)))) {
+    private static Reply send(Socket socket, FrontDoorProbe probe) throws IOException {
+        try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(PAGE_TIMEOUT)))) {
             Map<String, String> headers = new HashMap<>(probe.headers());
             headers.putAll(Map.of("Host", probe.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
             HttpMethod method = probe.path().equals(WHOLE_SERVER) ? HttpMethod.OPTIONS : HttpMethod.GET;
-            int status = exchange.ask(method, probe.path(), headers, new byte[0]);
+            int status = exchange.send(method, probe.path(), headers, new byte[0]);
             return new Reply(
                     FrontDoorResult.of(probe, status, exchange::header, status >= 400 ? start(exchange) : ""),
                     exchange.header("Location")

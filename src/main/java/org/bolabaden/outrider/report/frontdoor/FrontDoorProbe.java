@@ -22,11 +22,11 @@ record FrontDoorProbe(
      * @param direct whether it goes round the proxy
      * @param awake the ports of which one must be open first, because the request could wake the application; empty if
      *     it cannot
-     * @param logins the auth servers of which one must refuse connections or hang first; empty if the request does not
-     *     wait for that
+     * @param authServers the auth servers of which one must refuse connections or hang first; empty if the request does
+     *     not wait for that
      * @param scope the rule for the paths to which it follows a redirect; empty if it follows none
      */
-    record Terms(boolean direct, List<Endpoint> awake, List<Endpoint> logins, Optional<String> scope) {
+    record Terms(boolean direct, List<Endpoint> awake, List<Endpoint> authServers, Optional<String> scope) {
         static final Terms PLAIN = new Terms(false, List.of(), List.of(), Optional.empty());
     }
 
@@ -50,15 +50,15 @@ record FrontDoorProbe(
     }
 
     FrontDoorProbe ifOpen(List<Endpoint> ports) {
-        return with(new Terms(terms.direct, ports, terms.logins, terms.scope));
+        return with(new Terms(terms.direct, ports, terms.authServers, terms.scope));
     }
 
-    FrontDoorProbe ifOneIsDead(List<Endpoint> logins) {
-        return with(new Terms(terms.direct, terms.awake, logins, terms.scope));
+    FrontDoorProbe ifOneIsDead(List<Endpoint> authServers) {
+        return with(new Terms(terms.direct, terms.awake, authServers, terms.scope));
     }
 
     FrontDoorProbe following(Optional<String> scope) {
-        return with(new Terms(terms.direct, terms.awake, terms.logins, scope));
+        return with(new Terms(terms.direct, terms.awake, terms.authServers, scope));
     }
 
     /** Returns this request as the proxy would hand it to the application. */

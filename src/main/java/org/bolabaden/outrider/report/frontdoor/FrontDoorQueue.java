@@ -63,8 +63,8 @@ final class FrontDoorQueue {
     }
 
     /**
-     * Adds senders if the present ones all wait for responses. An edge that is behind gets one more at a time, up to the
-     * usual few.
+     * Adds senders if the present ones all wait for responses. An edge that is behind gets one more at a time, up to
+     * the usual few.
      */
     synchronized void relieve() {
         if (rateLimiter.isBehind()) {
@@ -84,10 +84,12 @@ final class FrontDoorQueue {
         advanced(Duration.ZERO);
     }
 
-    /** Notes that a sender has got on. Its wait for a turn is the rate limiter's doing, and calls for no other sender. */
-    private synchronized void advanced(Duration turn) {
+    /**
+     * Notes that a sender has got on. Its wait for a turn is the rate limiter's doing, and calls for no other sender.
+     */
+    private synchronized void advanced(Duration wait) {
         heldUp = Deadline.after(HELD_UP);
-        heldUpWhileBehind = Deadline.after(turn.plus(timeoutWhileBehind));
+        heldUpWhileBehind = Deadline.after(wait.plus(timeoutWhileBehind));
     }
 
     /**
@@ -107,12 +109,12 @@ final class FrontDoorQueue {
     private void sendAll() {
         Waiting next = poll(Duration.ZERO);
         while (next != null) {
-            Duration turn = next.path().proxy().equals(OverviewInput.TRAEFIK)
+            Duration wait = next.path().proxy().equals(OverviewInput.TRAEFIK)
                             && !next.probe().isDirect()
                     ? rateLimiter.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
                     : Duration.ZERO;
-            advanced(turn);
-            LockSupport.parkNanos(Math.max(turn.toNanos(), APART.toNanos()));
+            advanced(wait);
+            LockSupport.parkNanos(Math.max(wait.toNanos(), APART.toNanos()));
             long began = System.nanoTime();
             FrontDoorResult result = FrontDoorClient.send(next.probe());
             Duration took = Duration.ofNanos(System.nanoTime() - began);

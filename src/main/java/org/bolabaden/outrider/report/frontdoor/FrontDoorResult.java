@@ -11,11 +11,11 @@ import org.bolabaden.outrider.report.overview.PathObservation;
  * What a {@link FrontDoorProbe} got, and what that shows. Pure.
  *
  * @param status 0 without an HTTP response
- * @param words continues a sentence whose subject is the request. It has none of the response's text, since an error
+ * @param text continues a sentence whose subject is the request. It has none of the response's text, since an error
  *     page may show the application's secrets, and these words go into messages.
  * @param followed the requests with which redirects were followed; the last one has got this response
  */
-record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe> followed) {
+record FrontDoorResult(Kind kind, int status, String text, List<FrontDoorProbe> followed) {
     /** The status of a server that knows no GET. It is no sign of a fault. */
     static final int NOT_IMPLEMENTED = 501;
 
@@ -39,12 +39,12 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
         UNREACHABLE
     }
 
-    FrontDoorResult(Kind kind, int status, String words) {
-        this(kind, status, words, List.of());
+    FrontDoorResult(Kind kind, int status, String text) {
+        this(kind, status, text, List.of());
     }
 
-    static FrontDoorResult without(Kind kind, String words) {
-        return new FrontDoorResult(kind, 0, words);
+    static FrontDoorResult without(Kind kind, String text) {
+        return new FrontDoorResult(kind, 0, text);
     }
 
     /** Judges an HTTP response by its status, its headers and the start of its body. */
@@ -80,7 +80,7 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
     FrontDoorResult after(List<FrontDoorProbe> redirects) {
         return redirects.isEmpty()
                 ? this
-                : new FrontDoorResult(kind, status, "is redirected, and then " + words, List.copyOf(redirects));
+                : new FrontDoorResult(kind, status, "is redirected, and then " + text, List.copyOf(redirects));
     }
 
     /** Returns true if a working application would hardly answer so, whatever the request. */
@@ -97,6 +97,6 @@ record FrontDoorResult(Kind kind, int status, String words, List<FrontDoorProbe>
     }
 
     FrontDoorResult doubted() {
-        return new FrontDoorResult(Kind.UNCLEAR, status, words, followed);
+        return new FrontDoorResult(Kind.UNCLEAR, status, text, followed);
     }
 }

@@ -56,9 +56,9 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private final EventSink events;
     private final PeriodicWorker worker;
     private final TraefikRoutingMonitor routing;
-    private final RequestPathMonitor ways;
+    private final RequestPathMonitor paths;
     private final FailingSiteReporter failing;
-    private final ProxyCertificateInventory edge;
+    private final ProxyCertificateInventory inventory;
     private final TlsHandshakeProber handshakes;
     private final ProxyCertificateMonitor certificates;
     private final MemoizedResult<List<HttpsName>> https = new MemoizedResult<>();
@@ -70,7 +70,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     /**
      * The inputs of the check that this node's proxies have a router and a valid certificate for each host name.
      *
-     * @param haproxyResponses false while there is no HAProxy to look at
+     * @param haproxyAnswers false while there is no HAProxy to look at
      * @param misrouted receives the hosts whose requests Traefik does not give to their routers
      * @param labels supplies the faults of this node's labels, which get the same events
      */
@@ -78,7 +78,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
             Supplier<Optional<PlanToApply>> plan,
             Supplier<List<OutputStatus>> outputs,
             TraefikPoller traefik,
-            BooleanSupplier haproxyResponses,
+            BooleanSupplier haproxyAnswers,
             Consumer<Set<String>> misrouted,
             Supplier<List<SiteRequestPathFault>> labels,
             MissingDnsRecordCheck lookups) {}
@@ -87,37 +87,37 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     private record Named(
             long plan,
             List<ServedHostName> names,
-            List<Path> authorities,
+            List<Path> caFiles,
             Set<String> lookedUp,
-            DnsLookupTurn turn,
-            Set<String> passedOn) {}
+            DnsLookupTurn iterate,
+            Set<String> passthrough) {}
 
     public FrontDoorStage(
             Inputs inputs,
-            ProxyCertificateInventory edge,
+            ProxyCertificateInventory inventory,
             HealthRecheckOnCertificateChange.Inputs backends,
-            RequestPathMonitor.Inputs visits,
+            RequestPathMonitor.Inputs pathInputs,
             EventSink events) {
         this.inputs = inputs;
         this.events = events;
         this.failing = new FailingSiteReporter(events);
         this.routing = new TraefikRoutingMonitor(
                 inputs.traefik().allRouters(), inputs.traefik().rateLimiter());
-        this.edge = edge;
+        this.inventory = inventory;
         this.handshakes = new TlsHandshakeProber(
                 target -> PresentedCertificateChain.at(target.address(), target.host()),
                 inputs.traefik().rateLimiter(),
                 System::nanoTime);
         this.certificates =
-                new ProxyCertificateMonitor(handshakes, edge, new HealthRecheckOnCertificateChange(backends));
+                new ProxyCertificateMonitor(handshakes, inventory, new HealthRecheckOnCertificateChange(backends));
         this.worker = new PeriodicWorker(
                 "front-door",
                 Duration.ofMinutes(3),
                 PACE,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("front_door_fault").reason(bug.toString())));
-        this.ways = new RequestPathMonitor(visits, inputs.traefik().rateLimiter(), worker::wake);
+        this.paths = new RequestPathMonitor(pathInputs, inputs.traefik().rateLimiter(), worker::wake);
     }
 
     @Override
@@ -127,26 +127,26 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     @Override
     public void configure(Configuration running) {
-        edge.configure(running);
+        inventory.configure(running);
         worker.wake();
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         ownAddresses.refresh();
         Optional<PlanToApply> update = inputs.plan().get();
         Optional<FrontDoorSettings> rules =
-                update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
-        publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
-        update.ifPresent(now -> ways.look(
+                update.flatMap(plan -> plan.running().settings().healthChecks().frontDoor());
+        publish(rules.isPresent() ? check(update.orElseThrow(), rules.get()) : checkWithoutNames());
+        update.ifPresent(now -> paths.check(
                 now,
                 inputs.traefik().fault().isEmpty() ? inputs.traefik().running() : Optional.empty(),
-                routing.fates(),
-                routing.passed()));
-        update.ifPresent(now -> failing.follow(ways.evidence(true), ways.behindSilentHaproxy(), now.plan()));
+                routing.outcomes(),
+                routing.passthroughLoaded()));
+        update.ifPresent(now -> failing.follow(paths.observations(true), paths.behindSilentHaproxy(), now.plan()));
         if (faults.isEmpty()
                 && routing.isAtRest()
                 && certificates.isAtRest()
-                && ways.isAtRest()
+                && paths.isAtRest()
                 && inputs.lookups().areAtRest()) {
             worker.mayRest(Collections.min(
                     List.of(handshakes.untilSample(), inputs.lookups().untilRecheck())));
@@ -154,35 +154,38 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
         return handshakes.pause(PACE);
     }
 
-    /** Judges no name, as before the first plan or with the check switched off. The certificate monitor has other readers too. */
-    private Map<ServedHostName, RequestPathStepFault> lookWithoutNames() {
+    /**
+     * Judges no name, as before the first plan or with the check switched off. The certificate monitor has other
+     * readers too.
+     */
+    private Map<ServedHostName, RequestPathStepFault> checkWithoutNames() {
         inputs.misrouted().accept(Set.of());
         inputs.lookups().follow(Set.of());
-        return certificates.look(List.of(), List.of());
+        return certificates.check(List.of(), List.of());
     }
 
-    private Map<ServedHostName, RequestPathStepFault> look(PlanToApply update, FrontDoorSettings rules)
+    private Map<ServedHostName, RequestPathStepFault> check(PlanToApply update, FrontDoorSettings rules)
             throws InterruptedException {
         Named now = named(update);
-        inputs.lookups().takeTurn(now.turn());
+        inputs.lookups().takeTurn(now.iterate());
         inputs.lookups().follow(now.lookedUp());
         Map<ServedHostName, RequestPathStepFault> found = new LinkedHashMap<>();
         Optional<TraefikConfig> traefik = inputs.traefik().running();
         Optional<Path> file = liveFile();
         if (traefik.isPresent() && file.isPresent()) {
-            found.putAll(routing.look(now.names(), now.passedOn(), traefik.get(), file.get()));
+            found.putAll(routing.check(now.names(), now.passthrough(), traefik.get(), file.get()));
         } else if (traefik.isPresent()) {
             // The routers are still evidence, but the remedies for a built-in template's file would mislead.
-            routing.look(
+            routing.check(
                     now.names(),
-                    now.passedOn(),
+                    now.passthrough(),
                     traefik.get(),
                     anyFile(update.running().settings()));
         }
         inputs.misrouted()
                 .accept(found.keySet().stream().map(ServedHostName::shown).collect(Collectors.toSet()));
         List<HttpsName> names = rules.certificates() ? httpsNames(now, update.running(), traefik) : List.of();
-        certificates.look(names, now.authorities()).forEach(found::putIfAbsent);
+        certificates.check(names, now.caFiles()).forEach(found::putIfAbsent);
         return found;
     }
 
@@ -191,10 +194,10 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
             named = new Named(
                     update.plan().sequence(),
                     ServedHostName.of(update.plan(), update.running().settings().traefik()),
-                    ProxyListenAddresses.authorities(update.running()),
+                    ProxyListenAddresses.caFiles(update.running()),
                     ServedHostName.toLookUp(update.plan(), update.running().settings()),
                     DnsLookupTurn.of(update.running()),
-                    PlannedRouting.of(update.plan()).passed().stream()
+                    PlannedRouting.of(update.plan()).passthrough().stream()
                             .filter(PassthroughService::isPassedOn)
                             .map(passthrough -> passthrough.copies().name().toString())
                             .collect(Collectors.toSet()));
@@ -225,7 +228,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     /** Returns each name with each proxy that serves it over HTTPS; the same list while nothing has changed. */
     private List<HttpsName> httpsNames(Named now, Configuration running, Optional<TraefikConfig> traefik) {
-        boolean haproxyAnswers = inputs.haproxyResponses().getAsBoolean();
+        boolean haproxyAnswers = inputs.haproxyAnswers().getAsBoolean();
         Map<String, EntryPoint> entryPoints =
                 traefik.map(TraefikConfig::entryPoints).orElse(Map.of());
         return https.of(
@@ -252,8 +255,8 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     private void publish(Map<ServedHostName, RequestPathStepFault> next) {
         faults = next.entrySet().stream()
-                .map(one -> new SiteRequestPathFault(
-                        one.getKey().shown(), Optional.of(one.getKey().service()), one.getValue()))
+                .map(entry -> new SiteRequestPathFault(
+                        entry.getKey().shown(), Optional.of(entry.getKey().service()), entry.getValue()))
                 .toList();
         Map<String, String> reasons = byService(Stream.concat(faults.stream(), inputs.labels().get().stream()));
         FaultTracker.Changes<String> changes = failingServices.update(reasons.keySet());
@@ -289,21 +292,21 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
     }
 
     /** Returns what was seen of each request path through this node's proxies. */
-    public List<PathObservation> ways() {
-        return ways.evidence(inputs.traefik().answersNow());
+    public List<PathObservation> observations() {
+        return paths.observations(inputs.traefik().answersNow());
     }
 
     /** Has a service, or a host that has become none, probed at once. Waits that long for the evidence. */
-    public void askNow(String name, Duration timeout) throws InterruptedException {
-        ways.askNow(name, timeout);
+    public void probeNow(String name, Duration timeout) throws InterruptedException {
+        paths.probeNow(name, timeout);
     }
 
     /**
-     * Probes this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for
-     * each page.
+     * Probes this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds
+     * for each page.
      */
-    public ContainerProbeResult askOwnCopy(String service) {
-        return ways.askOwnCopy(service);
+    public ContainerProbeResult probeOwnCopy(String service) {
+        return paths.probeOwnCopy(service);
     }
 
     public void register(DynamicLabelMeters meters) {
@@ -312,7 +315,7 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     /** Returns the requests for this node's shared containers that fail. */
     public List<SiteRequestPathFault> failedContainers() {
-        return ways.failedContainers();
+        return paths.failedContainers();
     }
 
     /** Returns the addresses of this machine that a DNS record could have. */
@@ -326,6 +329,6 @@ public final class FrontDoorStage implements Stage, DiagnosticsProvider {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return edge.causes(now);
+        return inventory.causes(now);
     }
 }

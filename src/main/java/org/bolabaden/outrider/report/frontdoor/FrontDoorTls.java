@@ -12,9 +12,9 @@ import org.bolabaden.outrider.support.tls.TrustAllManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the TLS handshakes of front door probes, which are a large fleet's main cost at rest. A resumed session spares the
- * certificate and its signature. Only sessions of TLS 1.3 are kept: there a server that has forgotten one makes a full
- * handshake, so no probe fails for it. Thread-safe.
+ * Makes the TLS handshakes of front door probes, which are a large fleet's main cost at rest. A resumed session spares
+ * the certificate and its signature. Only sessions of TLS 1.3 are kept: there a server that has forgotten one makes a
+ * full handshake, so no probe fails for it. Thread-safe.
  */
 final class FrontDoorTls {
     // It counts from the last full handshake. A site is probed once a minute.
@@ -27,7 +27,7 @@ final class FrontDoorTls {
     Socket secure(Socket plain, String host) throws IOException {
         SSLSocket tls = (SSLSocket) context().getSocketFactory().createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = tls.getSSLParameters();
-        parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(host)));
+        parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.serverName(host)));
         tls.setSSLParameters(parameters);
         tls.startHandshake();
         if (!tls.getSession().getProtocol().equals("TLSv1.3")) {

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Finds the request paths of services through HAProxy: by the settings where a built-in template makes them, and else by its
- * files. Pure.
+ * Finds the request paths of services through HAProxy: by the settings where a built-in template makes them, and else
+ * by its files. Pure.
  */
 record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy) {
 
@@ -32,7 +32,7 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
             // The clients reach the local server itself, which has the port.
             return Stream.of(RequestPath.spared(OverviewInput.HAPROXY, probed.name(), ""));
         }
-        if (service.isFollowed() && !bearsVisits(service)) {
+        if (service.isFollowed() && !mayBeProbed(service)) {
             // A request would have to guess the host, and a bare connection would reach a database.
             return Stream.of(RequestPath.spared(OverviewInput.HAPROXY, probed.name(), ""));
         }
@@ -57,12 +57,12 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
     }
 
     /** Returns true if services.yaml tells that the followed backend has a page to ask for, or is a Redis. */
-    private static boolean bearsVisits(Service service) {
+    private static boolean mayBeProbed(Service service) {
         Backend first = service.backends().getFirst();
-        boolean told = first.followed()
+        boolean asWritten = first.followed()
                 .filter(server -> server.checking() == FollowedServer.Checking.AS_WRITTEN)
                 .isPresent();
-        return told
+        return asWritten
                 && (service.section() == RegistrySection.HTTP
                         || service.primary().isPresent());
     }
@@ -73,8 +73,8 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
                         .equals("builtin:haproxy-" + service.section().key()));
     }
 
-    private static RequestPath asking(ProbedService probed, FrontDoorProbe probe) {
-        return probed.asking(RequestPath.pending(OverviewInput.HAPROXY, probed.name(), probe.host()), probe)
+    private static RequestPath withProbe(ProbedService probed, FrontDoorProbe probe) {
+        return probed.withProbe(RequestPath.pending(OverviewInput.HAPROXY, probed.name(), probe.host()), probe)
                 .passing(RequestPathText.of(List.of(), probed.addresses()));
     }
 
@@ -84,7 +84,7 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
         return (probed.service().section() == RegistrySection.TCP
                         ? connection(probed.service())
                         : request(host, probed.path()))
-                .map(probe -> asking(probed, probe).dependingOn(edited ? haproxy.worker() : 0))
+                .map(probe -> withProbe(probed, probe).dependingOn(edited ? haproxy.worker() : 0))
                 .map(path -> isProbedAtRest(probed.service())
                         ? path.endingAt(new PathApplication(probed.name(), List.of(), List.of(), Optional.empty()))
                         : path)
@@ -104,7 +104,7 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
      */
     private Optional<FrontDoorProbe> connection(Service service) {
         Site site = service.site();
-        if (site.isGuarded()
+        if (site.isProtected()
                 || !service.hosts().isEmpty()
                 || site.entryPoint().certificate().isPresent()
                 || !site.entryPoint().proxies().isEmpty()) {
@@ -138,7 +138,7 @@ record HaproxyPathFinder(NodeSettings settings, HaproxyFrontends.Reading haproxy
                 .max(Comparator.comparing(
                                 (HaproxyFrontends.Bind bind) -> bind.address().port() == port)
                         .thenComparing(bind -> bind.tls() != host.isEmpty()))
-                .map(bind -> asking(
+                .map(bind -> withProbe(
                         probed,
                         host.isEmpty()
                                 ? FrontDoorProbe.connection(bind.address())

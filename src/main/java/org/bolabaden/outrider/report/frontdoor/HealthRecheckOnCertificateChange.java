@@ -155,7 +155,7 @@ public final class HealthRecheckOnCertificateChange {
     private static Target target(Backend backend) {
         return new Target(
                 backend.address(),
-                backend.upstreamTls().serverName().orElse(backend.address().host()));
+                backend.backendTls().serverName().orElse(backend.address().host()));
     }
 
     private static Backend handshake(Backend backend) {

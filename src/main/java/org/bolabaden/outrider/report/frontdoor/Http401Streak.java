@@ -22,8 +22,8 @@ record Http401Streak(int count) {
                 : NONE;
     }
 
-    boolean allows(ProbeTrigger reason) {
-        return switch (reason) {
+    boolean allows(ProbeTrigger trigger) {
+        return switch (trigger) {
             case REST -> count == 0;
             case EXPLAIN, GUARD, DOUBT, SECOND_OPINION -> count < MAX_IN_DOUBT;
             case CHANGE -> true;

@@ -75,12 +75,12 @@ public final class MissingDnsRecordCheck {
     private final Duration period;
     private final AtomicBoolean rechecking = new AtomicBoolean();
     private final Map<String, Known> known = new ConcurrentHashMap<>();
-    private final Map<String, CompletableFuture<Answer>> running = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<LookupResult>> running = new ConcurrentHashMap<>();
     /** The names that wait for their first lookup or for another one. */
     private final Map<String, Deadline> due = new ConcurrentHashMap<>();
 
     private volatile Set<String> followed = Set.of();
-    private DnsLookupTurn turn = DnsLookupTurn.ALONE;
+    private DnsLookupTurn pending = DnsLookupTurn.ALONE;
     private Deadline nextRecheck;
     private volatile String lastRechecked = "";
 
@@ -90,9 +90,9 @@ public final class MissingDnsRecordCheck {
      * @param denied true if the resolver said that the name has no address; false if it has one, or the resolver gave
      *     no response
      */
-    public record Answer(List<String> addresses, boolean denied) {
+    public record LookupResult(List<String> addresses, boolean denied) {
 
-        static final Answer NONE = new Answer(List.of(), false);
+        static final LookupResult NONE = new LookupResult(List.of(), false);
     }
 
     /**
@@ -103,26 +103,25 @@ public final class MissingDnsRecordCheck {
      * @param moved when other addresses count as its own
      */
     private record Known(
-            Answer response, int misses, int watched, Deadline stale, List<String> earlier, Deadline moved) {
-        static final Known NOTHING = new Known(Answer.NONE, 0, 0, Deadline.now(), List.of(), Deadline.now());
+            LookupResult result, int misses, int watched, Deadline stale, List<String> earlier, Deadline moved) {
+        static final Known NOTHING = new Known(LookupResult.NONE, 0, 0, Deadline.now(), List.of(), Deadline.now());
 
         boolean isLost() {
-            return response.denied() && !earlier.isEmpty();
+            return result.denied() && !earlier.isEmpty();
         }
 
-        Known after(Answer next) {
+        Known after(LookupResult next) {
             // A resolver that gives no response, perhaps because it ran on the dead node, says nothing new of the name.
-            if (next.equals(Answer.NONE) && (isLost() || !response.denied())) {
-                return new Known(response, misses, Math.max(0, watched - 1), Deadline.after(FRESH), earlier, moved);
+            if (next.equals(LookupResult.NONE) && (isLost() || !result.denied())) {
+                return new Known(result, misses, Math.max(0, watched - 1), Deadline.after(FRESH), earlier, moved);
             }
-            boolean left =
-                    !response.addresses().isEmpty() && Collections.disjoint(response.addresses(), next.addresses());
+            boolean left = !result.addresses().isEmpty() && Collections.disjoint(result.addresses(), next.addresses());
             return new Known(
                     next,
                     next.denied() ? misses + 1 : 0,
                     next.denied() ? 0 : isLost() ? JUST_BACK_LOOKUPS : Math.max(0, watched - 1),
                     Deadline.after(FRESH),
-                    left ? response.addresses() : earlier,
+                    left ? result.addresses() : earlier,
                     left ? Deadline.after(MOVED_FOR_GOOD) : moved);
         }
     }
@@ -169,14 +168,14 @@ public final class MissingDnsRecordCheck {
 
     /** Takes this node's turn. Only the thread that calls {@link #follow} may call it. */
     void takeTurn(DnsLookupTurn own) {
-        if (!own.equals(turn)) {
-            turn = own;
+        if (!own.equals(pending)) {
+            pending = own;
             planRecheck();
         }
     }
 
     private void planRecheck() {
-        nextRecheck = Deadline.after(turn.until(period, Instant.now()));
+        nextRecheck = Deadline.after(pending.until(period, Instant.now()));
     }
 
     /** Returns how long the thread that calls {@link #follow} may rest. */
@@ -197,10 +196,10 @@ public final class MissingDnsRecordCheck {
             int unanswered = 0;
             while (queue.hasNext() && unanswered < MAX_UNANSWERED) {
                 String host = queue.next();
-                Answer response = resolve(host);
-                take(host, response);
+                LookupResult result = resolve(host);
+                take(host, result);
                 lastRechecked = host;
-                unanswered = response.equals(Answer.NONE) ? unanswered + 1 : 0;
+                unanswered = result.equals(LookupResult.NONE) ? unanswered + 1 : 0;
             }
         } finally {
             rechecking.set(false);
@@ -215,55 +214,55 @@ public final class MissingDnsRecordCheck {
     /**
      * Returns the name's addresses for an operator. Looks it up unless that was just done, and waits that long at most.
      */
-    public Answer ask(String host, Duration timeout) throws InterruptedException {
+    public LookupResult ask(String host, Duration timeout) throws InterruptedException {
         Known last = known.get(host);
         if (last != null && !last.stale().hasPassed()) {
-            return last.response();
+            return last.result();
         }
         try {
             return start(host).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException silent) {
-            return Answer.NONE;
+            return LookupResult.NONE;
         }
     }
 
-    private CompletableFuture<Answer> start(String host) {
-        CompletableFuture<Answer> mine = new CompletableFuture<>();
-        CompletableFuture<Answer> earlier = running.putIfAbsent(host, mine);
+    private CompletableFuture<LookupResult> start(String host) {
+        CompletableFuture<LookupResult> mine = new CompletableFuture<>();
+        CompletableFuture<LookupResult> earlier = running.putIfAbsent(host, mine);
         if (earlier != null) {
             return earlier;
         }
         workers.execute(() -> {
-            Answer response = resolve(host);
-            take(host, response);
+            LookupResult result = resolve(host);
+            take(host, result);
             running.remove(host);
-            mine.complete(response);
+            mine.complete(result);
         });
         return mine;
     }
 
-    private Answer resolve(String host) {
+    private LookupResult resolve(String host) {
         try {
-            return new Answer(
+            return new LookupResult(
                     lookup.of(host).stream().map(HostResolver::text).sorted().toList(), false);
         } catch (IOException failed) {
-            return new Answer(List.of(), HostResolver.isDenied(failed));
+            return new LookupResult(List.of(), HostResolver.isDenied(failed));
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            return Answer.NONE;
+            return LookupResult.NONE;
         }
     }
 
-    private void take(String host, Answer response) {
+    private void take(String host, LookupResult result) {
         Known last = known.get(host);
         if (last != null || known.size() < MAX_NAMES) {
-            known.put(host, Objects.requireNonNullElse(last, Known.NOTHING).after(response));
+            known.put(host, Objects.requireNonNullElse(last, Known.NOTHING).after(result));
         }
-        if (last != null && !response.addresses().isEmpty() && last.isLost()) {
+        if (last != null && !result.addresses().isEmpty() && last.isLost()) {
             // The names that were lost together are likely to be back together.
             missing().filter(followed::contains).forEach(name -> due.put(name, Deadline.now()));
             changed.run();
-        } else if (response.denied() && knownOf(host).isLost() && knownOf(host).misses() == missesOfAFault()) {
+        } else if (result.denied() && knownOf(host).isLost() && knownOf(host).misses() == missesOfAFault()) {
             changed.run();
         }
         if (knownOf(host).watched() > 0 && followed.contains(host)) {
@@ -285,21 +284,21 @@ public final class MissingDnsRecordCheck {
 
     private boolean anyResolves() {
         return known.values().stream()
-                .anyMatch(one -> !one.response().addresses().isEmpty());
+                .anyMatch(name -> !name.result().addresses().isEmpty());
     }
 
     /** A resolver that knows no name of a domain may not be the one that clients ask, so it proves nothing. */
     private Stream<String> missing() {
         List<String> denied = known.entrySet().stream()
-                .filter(one -> one.getValue().response().denied())
+                .filter(entry -> entry.getValue().result().denied())
                 .map(Map.Entry::getKey)
                 .toList();
         if (denied.isEmpty()) {
             return Stream.empty();
         }
         Set<String> domains = known.entrySet().stream()
-                .filter(one -> !one.getValue().response().addresses().isEmpty())
-                .map(one -> domain(one.getKey()))
+                .filter(entry -> !entry.getValue().result().addresses().isEmpty())
+                .map(entry -> domain(entry.getKey()))
                 .collect(Collectors.toSet());
         return denied.stream()
                 .filter(host -> domains.contains(domain(host)) || knownOf(host).isLost());
@@ -319,12 +318,12 @@ public final class MissingDnsRecordCheck {
      */
     public List<String> strayAddresses(String host) {
         Set<String> usual = known.entrySet().stream()
-                .filter(one ->
-                        !one.getKey().equals(host) && domain(one.getKey()).equals(domain(host)))
-                .flatMap(one -> one.getValue().response().addresses().stream())
+                .filter(entry ->
+                        !entry.getKey().equals(host) && domain(entry.getKey()).equals(domain(host)))
+                .flatMap(entry -> entry.getValue().result().addresses().stream())
                 .collect(Collectors.toSet());
         return Stream.ofNullable(known.get(host))
-                .flatMap(last -> last.response().addresses().stream())
+                .flatMap(last -> last.result().addresses().stream())
                 .filter(address -> !usual.isEmpty() && !usual.contains(address))
                 .toList();
     }
@@ -338,7 +337,7 @@ public final class MissingDnsRecordCheck {
         Map<String, List<String>> all = new TreeMap<>();
         Map<List<String>, List<String>> alike = new HashMap<>();
         new TreeMap<>(known).forEach((host, last) -> {
-            List<String> addresses = last.response().addresses();
+            List<String> addresses = last.result().addresses();
             if (followed.contains(host) && !addresses.isEmpty()) {
                 all.put(host, addresses);
                 alike.computeIfAbsent(addresses, _ -> new ArrayList<>()).add(host);
@@ -351,8 +350,8 @@ public final class MissingDnsRecordCheck {
     private void refresh(List<String> addresses, List<String> hosts) {
         Known first = known.get(hosts.getFirst());
         if (first != null && first.stale().hasPassed()) {
-            var _ = start(hosts.getFirst()).thenAccept(response -> {
-                if (!response.addresses().isEmpty() && !response.addresses().equals(addresses)) {
+            var _ = start(hosts.getFirst()).thenAccept(result -> {
+                if (!result.addresses().isEmpty() && !result.addresses().equals(addresses)) {
                     hosts.stream().skip(1).forEach(host -> due.put(host, Deadline.now()));
                 }
             });
@@ -372,8 +371,8 @@ public final class MissingDnsRecordCheck {
                 .map(host -> new SiteRequestPathFault(
                         host, knownOf(host).isLost() ? lost(few ? host : "the name") : MISSING));
         Stream<SiteRequestPathFault> elsewhere = known.entrySet().stream()
-                .filter(one -> hasLeft(one.getValue(), ofNodes))
-                .map(one -> new SiteRequestPathFault(one.getKey(), elsewhere(one.getValue())));
+                .filter(entry -> hasLeft(entry.getValue(), ofNodes))
+                .map(entry -> new SiteRequestPathFault(entry.getKey(), elsewhere(entry.getValue())));
         return Stream.concat(without, elsewhere)
                 .filter(fault -> followed.contains(fault.host()))
                 .sorted(Comparator.comparing(SiteRequestPathFault::host))
@@ -392,7 +391,7 @@ public final class MissingDnsRecordCheck {
     }
 
     private static boolean hasLeft(Known name, Predicate<String> ofNodes) {
-        List<String> present = name.response().addresses();
+        List<String> present = name.result().addresses();
         return !name.moved().hasPassed()
                 && !present.isEmpty()
                 && name.earlier().stream().anyMatch(ofNodes)

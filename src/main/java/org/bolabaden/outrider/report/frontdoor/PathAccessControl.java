@@ -20,10 +20,10 @@ record PathAccessControl(List<String> deciding, List<TraefikConfigTree> settings
     static PathAccessControl of(List<Middleware> middlewares) {
         return new PathAccessControl(
                 middlewares.stream()
-                        .filter(one -> DECIDING.contains(one.type()))
+                        .filter(middleware -> DECIDING.contains(middleware.type()))
                         .map(Middleware::name)
                         .toList(),
                 RouterMiddlewareChain.settingsOf(
-                        middlewares.stream().filter(Middleware::guards).toList()));
+                        middlewares.stream().filter(Middleware::controlsAccess).toList()));
     }
 }

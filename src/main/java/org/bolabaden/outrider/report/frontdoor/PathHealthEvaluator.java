@@ -13,11 +13,12 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what the record of one request path shows at one moment, and notes in {@link ProbeSuccessHistory} what that proves.
+ * Says what the record of one request path shows at one moment, and notes in {@link ProbeSuccessHistory} what that
+ * proves.
  *
- * <p>The request path has failed if a request that has worked keeps failing, whatever other paths answer. If only clients
- * fail, it has errors. Where no request reaches the application, its clients decide alone. Only a response ends a
- * failure.
+ * <p>The request path has failed if a request that has worked keeps failing, whatever other paths answer. If only
+ * clients fail, it has errors. Where no request reaches the application, its clients decide alone. Only a response ends
+ * a failure.
  *
  * @param shown the evidence so far
  * @param changed when the request path last changed
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 record PathHealthEvaluator(
         RequestPath path,
         PathTrafficTracker clients,
-        ProbeSuccessHistory worked,
-        PathProbeSchedule requests,
+        ProbeSuccessHistory successes,
+        PathProbeSchedule schedule,
         PathObservation shown,
         Instant changed,
         Instant now) {
@@ -43,23 +44,23 @@ record PathHealthEvaluator(
     record Exchange(FrontDoorProbe probe, FrontDoorResult result) {}
 
     /** Adds what the clients get to what the requests show. */
-    PathObservation withClients(PathObservation asked, Optional<SiteWideErrorRate> errors, boolean requestFails) {
-        if (asked.result() == Result.FAILED) {
-            return errors.isPresent() || clients.keepFailing(SOME, now) || shown.metByClients() ? asked.met() : asked;
+    PathObservation withClients(PathObservation probed, Optional<SiteWideErrorRate> errors, boolean requestFails) {
+        if (probed.result() == Result.FAILED) {
+            return errors.isPresent() || clients.keepFailing(SOME, now) || shown.metByClients() ? probed.met() : probed;
         }
         if (clients.areLost()) {
             return FailedProbeRemedies.ofLostClients(path);
         }
-        if (asked.result() == Result.ANSWERED
+        if (probed.result() == Result.ANSWERED
                 && errors.filter(measured -> !measured.answered()).isPresent()
                 && clients.areUnserved(SOME, now)) {
             return FailedProbeRemedies.ofUnanswered(path);
         }
         // Errors that are shown stay so while the probe's failure is being confirmed.
-        boolean confirming = shown.result() == Result.ERRORS && asked.result() == Result.PENDING;
+        boolean confirming = shown.result() == Result.ERRORS && probed.result() == Result.PENDING;
         return errors.filter(measured -> measured.answered() && (!requestFails || confirming))
                 .map(measured -> FailedProbeRemedies.ofErrors(path, measured))
-                .orElse(asked);
+                .orElse(probed);
     }
 
     /** @param reached whether the last request has reached the application, and not only its access control */
@@ -77,32 +78,35 @@ record PathHealthEvaluator(
                     && !(path.is(Trait.UNSURE) && path.proxy().equals(OverviewInput.TRAEFIK));
         }
         if (path.is(Trait.NEVER_ASKED)
-                || (path.isProbedAtRest() && !requests.unauthorized().allows(ProbeTrigger.DOUBT))) {
+                || (path.isProbedAtRest() && !schedule.unauthorized().allows(ProbeTrigger.DOUBT))) {
             return errors.filter(SiteWideErrorRate::answered).isPresent();
         }
         return path.isPort()
-                || (path.is(Trait.SHIELDED) && !reached && requests.answeredAt().isAfter(changed));
+                || (path.is(Trait.SHIELDED) && !reached && schedule.answeredAt().isAfter(changed));
     }
 
     /** Returns true if a request fails that has not proved itself, while clients are served. */
     boolean isUnlikeClients(ProbeFailureStreak streak) {
-        return (!streak.real() || path.is(Trait.HAND_WRITTEN) || !worked.include(streak.probe()))
+        return (!streak.real() || path.is(Trait.HAND_WRITTEN) || !successes.include(streak.probe()))
                 && servesClients(streak, 1);
     }
 
     PathObservation ofFailure(ProbeFailureStreak streak) {
         if (path.isPort() && servesClients(streak, SOME)) {
-            return streak.evidence(path, Result.ERRORS);
+            return streak.observation(path, Result.ERRORS);
         }
         if (!streak.real()) {
-            return streak.evidence(path, Result.UNVERIFIED);
+            return streak.observation(path, Result.UNVERIFIED);
         }
 
-        if (shown.result() == Result.FAILED || worked.wasDown() || streak.hasLasted(LASTING) || hangsForAll(streak)) {
-            worked.down(true);
-            return streak.evidence(path, Result.FAILED);
+        if (shown.result() == Result.FAILED
+                || successes.wasDown()
+                || streak.hasLasted(LASTING)
+                || hangsForAll(streak)) {
+            successes.down(true);
+            return streak.observation(path, Result.FAILED);
         }
-        return streak.evidence(path, Result.PENDING);
+        return streak.observation(path, Result.PENDING);
     }
 
     /** A client who has given up has waited long already, so one more request without a response is enough. */
@@ -119,18 +123,20 @@ record PathHealthEvaluator(
     private boolean servesClients(ProbeFailureStreak streak, int enough) {
         FrontDoorResult result = streak.probeResult();
         boolean telling = path.proxy().equals(OverviewInput.HAPROXY)
-                ? result.hadNoConnection() || result.status() >= 500 || (!worked.any() && result.kind() == Kind.UNCLEAR)
+                ? result.hadNoConnection()
+                        || result.status() >= 500
+                        || (!successes.any() && result.kind() == Kind.UNCLEAR)
                 : !path.isFrontPage(streak.probe()) || streak.probe().isDirect();
         return telling
                 && streak.served() >= enough
                 && (path.isPort() || clients.servedAt().isAfter(now.minus(REMEMBERED)));
     }
 
-    PathObservation ofAnswer(@Nullable Exchange good) {
-        if (good == null || (requests.areOpen() && requests.round() != ProbeTrigger.REST)) {
-            return withoutAnswer();
+    PathObservation ofResponse(@Nullable Exchange good) {
+        if (good == null || (schedule.areOpen() && schedule.round() != ProbeTrigger.REST)) {
+            return withoutResponse();
         }
-        String seen = good.probe() + " " + good.result().words();
+        String seen = good.probe() + " " + good.result().text();
         if (good.result().kind() != Kind.ANSWERED) {
             return plain(Result.SPARED, seen);
         }
@@ -140,11 +146,11 @@ record PathHealthEvaluator(
     private PathObservation ofHandWritten(Exchange last, String seen) {
         int status = last.result().status();
         if (clients.total().served() > 0 || status == 401 || status == 403) {
-            worked.add(last.probe(), last.result());
+            successes.add(last.probe(), last.result());
             return plain(Result.ANSWERED, seen);
         }
-        boolean lost = worked.any() && status / 100 != 3;
-        return now.isBefore(requests.answeredAt().plus(LASTING)) && shown.result() != Result.FAILED
+        boolean lost = successes.any() && status / 100 != 3;
+        return now.isBefore(schedule.answeredAt().plus(LASTING)) && shown.result() != Result.FAILED
                 ? pending()
                 : path.known()
                         .with(
@@ -157,15 +163,15 @@ record PathHealthEvaluator(
                                         : FailedProbeRemedies.toVerify(path, last.result()));
     }
 
-    private PathObservation withoutAnswer() {
+    private PathObservation withoutResponse() {
         PathObservation known = path.known();
-        if (requests.areOpen()
+        if (schedule.areOpen()
                 && known.result() != Result.FAILED
                 && known.result() != Result.UNVERIFIED
                 && !path.isIdle()) {
             return shown.result() == Result.FAILED ? shown : pending();
         }
-        if (path.visit().isPresent()) {
+        if (path.probe().isPresent()) {
             return plain(Result.SPARED, "it is probed only when clients' requests fail");
         }
         if (known.result() == Result.UNVERIFIED && clients.total().served() > 0 && path.is(Trait.HAND_WRITTEN)) {
@@ -177,8 +183,8 @@ record PathHealthEvaluator(
         if (now.isBefore(changed.plus(LASTING))) {
             return pending();
         }
-        return path.is(Trait.UNSURE) && !worked.any()
-                ? known.with(Result.UNVERIFIED, known.step(), known.seen(), known.next())
+        return path.is(Trait.UNSURE) && !successes.any()
+                ? known.with(Result.UNVERIFIED, known.step(), known.seen(), known.remedy())
                 : known;
     }
 

@@ -17,11 +17,12 @@ import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one record of evidence for a request path: Outrider's own requests, and what its clients get. Time is an argument. Not
- * thread-safe.
+ * The one record of evidence for a request path: Outrider's own requests, and what its clients get. Time is an
+ * argument. Not thread-safe.
  *
- * <p>A request path is probed for each {@link ProbeTrigger reason}, and a failed request is repeated until it is answered.
- * {@link PathProbeSchedule} has the requests that are open, and {@link PathHealthEvaluator} says what the record shows.
+ * <p>A request path is probed for each {@link ProbeTrigger reason}, and a failed request is repeated until it is
+ * answered. {@link PathProbeSchedule} has the requests that are open, and {@link PathHealthEvaluator} says what the
+ * record shows.
  */
 final class PathProbeHistory {
     // Traefik loads a changed file after up to 2 s. The wait also keeps the request out of a failover.
@@ -29,12 +30,12 @@ final class PathProbeHistory {
     // The last response counts for this long after the next request is due, so that a harmless change shows nowhere.
     private static final Duration GRACE = Duration.ofSeconds(6);
     // The measured errors of a site may be this old.
-    private static final Duration OLDEST_ERRORS = Duration.ofSeconds(40);
+    private static final Duration MAX_ERRORS_AGE = Duration.ofSeconds(40);
     private static final Duration PROMPT = Duration.ofMillis(1_500);
     private final PathTrafficTracker clients = new PathTrafficTracker();
-    private final ProbeSuccessHistory worked = new ProbeSuccessHistory();
-    private final PathProbeSchedule requests = new PathProbeSchedule();
-    private final ProbeAdmission passage = new ProbeAdmission();
+    private final ProbeSuccessHistory successes = new ProbeSuccessHistory();
+    private final PathProbeSchedule schedule = new PathProbeSchedule();
+    private final ProbeAdmission admission = new ProbeAdmission();
     private RequestPath path;
     private Instant changed;
     private Instant graceEnd = Instant.MIN;
@@ -54,8 +55,8 @@ final class PathProbeHistory {
         this.path = path;
         this.changed = now;
         this.shown = path.known();
-        passage.follow(path.application().guards());
-        ask(ProbeTrigger.CHANGE, now, GRACE);
+        admission.follow(path.application().accessControl());
+        requestProbe(ProbeTrigger.CHANGE, now, GRACE);
     }
 
     RequestPath path() {
@@ -66,12 +67,12 @@ final class PathProbeHistory {
         return clients;
     }
 
-    ProbeSuccessHistory worked() {
-        return worked;
+    ProbeSuccessHistory successes() {
+        return successes;
     }
 
     Instant answeredAt() {
-        return requests.answeredAt();
+        return schedule.answeredAt();
     }
 
     Instant recoveredAt() {
@@ -84,51 +85,51 @@ final class PathProbeHistory {
             return;
         }
         if (path.is(Trait.SHIELDED) && !next.is(Trait.SHIELDED) && next.is(Trait.OWN_CONTAINER)) {
-            worked.forget();
+            successes.forget();
         }
-        explainedAt = path.isIdle() && worked.any() ? now : explainedAt;
+        explainedAt = path.isIdle() && successes.any() ? now : explainedAt;
         path = next;
         changed = now;
         settled = false;
-        requests.outdate();
+        schedule.outdate();
         pageless = false;
         good = null;
         if (path.isIdle()) {
-            requests.sendNoMore();
+            schedule.sendNoMore();
         } else {
-            passage.follow(path.application().guards());
+            admission.follow(path.application().accessControl());
         }
         clients.forgetFailures();
-        if (shown.result() != Result.FAILED || requestsOf(requests.round(), now).isEmpty()) {
+        if (shown.result() != Result.FAILED || probesOf(schedule.round(), now).isEmpty()) {
             failure = null;
-            requests.continueAs(ProbeTrigger.CHANGE);
+            schedule.continueAs(ProbeTrigger.CHANGE);
         }
-        ask(ProbeTrigger.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
+        requestProbe(ProbeTrigger.CHANGE, shown.result().passes() ? now.plus(SETTLING) : now, GRACE);
     }
 
     /** Has the request path probed. The last response counts for the grace after that time. */
-    private void ask(ProbeTrigger reason, Instant at, Duration grace) {
-        ProbeTrigger next = Collections.max(List.of(requests.round(), reason));
+    private void requestProbe(ProbeTrigger trigger, Instant at, Duration grace) {
+        ProbeTrigger next = Collections.max(List.of(schedule.round(), trigger));
         if (shown.result().passes() && graceEnd.equals(Instant.MIN)) {
             graceEnd = at.plus(grace);
         }
-        if (!requestsOf(next, at).isEmpty()) {
-            requests.begin(next, at);
+        if (!probesOf(next, at).isEmpty()) {
+            schedule.begin(next, at);
             good = null;
         }
     }
 
-    private List<FrontDoorProbe> requestsOf(ProbeTrigger reason, Instant now) {
+    private List<FrontDoorProbe> probesOf(ProbeTrigger trigger, Instant now) {
         // The clients of a hand-written HAProxy still come where it used to answer, whatever its file says now.
         Optional<FrontDoorProbe> atProxy =
-                path.is(Trait.HAND_WRITTEN) ? worked.atProxy().or(path::visit) : path.visit();
-        boolean throughLogin = !path.is(Trait.SHIELDED) || failure != null || requests.mayAskLogin(now);
+                path.is(Trait.HAND_WRITTEN) ? successes.atProxy().or(path::probe) : path.probe();
+        boolean throughAuth = !path.is(Trait.SHIELDED) || failure != null || schedule.mayProbeAuth(now);
         if (path.isIdle()) {
             return List.of();
         }
-        return failure != null || requests.unauthorized().allows(reason)
-                ? reason.requests(path, atProxy, throughLogin)
-                : ProbeTrigger.REST.requests(path, atProxy, false).stream()
+        return failure != null || schedule.unauthorized().allows(trigger)
+                ? trigger.probes(path, atProxy, throughAuth)
+                : ProbeTrigger.REST.probes(path, atProxy, false).stream()
                         .filter(probe -> !path.reachesApplication(probe))
                         .toList();
     }
@@ -137,20 +138,20 @@ final class PathProbeHistory {
     boolean isQuietSince(Instant time) {
         return good != null
                 && !pageless
-                && !requests.areOpen()
+                && !schedule.areOpen()
                 && !answeredAt().isAfter(time)
-                && !requestsOf(ProbeTrigger.REST, time).isEmpty();
+                && !probesOf(ProbeTrigger.REST, time).isEmpty();
     }
 
     /** Repeats the request that has worked. Its last response counts meanwhile. */
     void repeat(Instant now) {
-        requests.sendAt(now);
+        schedule.sendAt(now);
     }
 
     /** Probes at once for an operator, unless a response has just come. */
-    void askNow(Instant now) {
+    void probeNow(Instant now) {
         if (!path.isPort() && !pageless && now.isAfter(answeredAt().plus(PROMPT))) {
-            ask(ProbeTrigger.EXPLAIN, now, PROMPT);
+            requestProbe(ProbeTrigger.EXPLAIN, now, PROMPT);
         }
     }
 
@@ -165,7 +166,7 @@ final class PathProbeHistory {
                 && total.served() == 0
                 && clients.total().served() > 0) {
             // After a reload or "clear counters", the counters no longer show where the last request went.
-            ask(ProbeTrigger.CHANGE, now.plus(SETTLING), GRACE);
+            requestProbe(ProbeTrigger.CHANGE, now.plus(SETTLING), GRACE);
         }
         ClientRequestCounts grown = clients.read(total, now);
         if (grown.equals(ClientRequestCounts.NONE) || path.isIdle()) {
@@ -180,15 +181,15 @@ final class PathProbeHistory {
         if (failure == null) {
             if (grown.failed() * 3 > grown.served()) {
                 doubt(ProbeTrigger.DOUBT, now);
-            } else if (!pageless && path.visit().isPresent() && passage.callsForProbe(grown, now)) {
-                ask(ProbeTrigger.GUARD, now, GRACE);
+            } else if (!pageless && path.probe().isPresent() && admission.callsForProbe(grown, now)) {
+                requestProbe(ProbeTrigger.GUARD, now, GRACE);
             }
         } else if (grown.served() > grown.failed()
                 && now.minus(PathHealthEvaluator.LASTING).isAfter(failure.first())) {
             // The counters are seconds old, and may at first still show clients from before the failure.
             failure = failure.beside(failure.served() + grown.served());
             if (failure.probeResult().status() == HTTP_FORBIDDEN) {
-                passage.contradict();
+                admission.contradict();
             }
         } else if (clients.keepFailing(PathHealthEvaluator.SOME, now)) {
             failure = failure.beside(0);
@@ -199,9 +200,9 @@ final class PathProbeHistory {
     /** Takes the errors that were measured for the whole site. They count unless they may all be explained. */
     void measure(Optional<SiteWideErrorRate> measured, Instant now) {
         errors = measured.filter(
-                _ -> !path.isIdle() && (haveClientsFailed(now) || now.isAfter(explainedAt.plus(OLDEST_ERRORS))));
+                _ -> !path.isIdle() && (haveClientsFailed(now) || now.isAfter(explainedAt.plus(MAX_ERRORS_AGE))));
         if (errors.isPresent() && failure == null) {
-            doubt(errors.get().max() ? ProbeTrigger.SECOND_OPINION : ProbeTrigger.DOUBT, now);
+            doubt(errors.get().mostFail() ? ProbeTrigger.SECOND_OPINION : ProbeTrigger.DOUBT, now);
         }
     }
 
@@ -209,23 +210,23 @@ final class PathProbeHistory {
     private boolean haveClientsFailed(Instant now) {
         return clients.failedWithin(
                 Collections.min(
-                        List.of(OLDEST_ERRORS, Duration.between(changed.plus(PathHealthEvaluator.LASTING), now))),
+                        List.of(MAX_ERRORS_AGE, Duration.between(changed.plus(PathHealthEvaluator.LASTING), now))),
                 now);
     }
 
-    private void doubt(ProbeTrigger reason, Instant now) {
+    private void doubt(ProbeTrigger trigger, Instant now) {
         if (!pageless || clients.keepFailing(PathHealthEvaluator.SOME, now)) {
-            ask(reason, Collections.max(List.of(now, answeredAt().plus(PathHealthEvaluator.LASTING))), GRACE);
+            requestProbe(trigger, Collections.max(List.of(now, answeredAt().plus(PathHealthEvaluator.LASTING))), GRACE);
         }
     }
 
     boolean isDue(Instant now) {
-        return requests.isDue(now);
+        return schedule.isDue(now);
     }
 
     /** Returns true while a request is under way, or should be. */
-    boolean awaitsAnswer(Instant now) {
-        return requests.awaitAnswer(now);
+    boolean awaitsResponse(Instant now) {
+        return schedule.awaitsResponse(now);
     }
 
     /** Returns when a request that has worked began to fail; empty if none fails. */
@@ -233,30 +234,33 @@ final class PathProbeHistory {
         return Optional.ofNullable(failure).filter(ProbeFailureStreak::real).map(ProbeFailureStreak::first);
     }
 
-    /** Returns true if the failure is in the overview, and nothing on the request path has changed since the last request. */
+    /**
+     * Returns true if the failure is in the overview, and nothing on the request path has changed since the last
+     * request.
+     */
     boolean isKnownToFail() {
         return failure != null
-                && !requests.isRoundUnfinished()
+                && !schedule.isRoundUnfinished()
                 && shown.result() == Result.FAILED
                 && answeredAt().isAfter(changed);
     }
 
     /** Returns the request that is due, whose response must be given to {@link #take}. */
     Optional<FrontDoorProbe> next(Instant now) {
-        return isDue(now) ? requests.send(requestsOf(requests.round(), now)) : Optional.empty();
+        return isDue(now) ? schedule.send(probesOf(schedule.round(), now)) : Optional.empty();
     }
 
     /** Takes the response to the request that {@link #next} has returned. */
     void take(FrontDoorResult received, Instant now) {
         settled = false;
-        requests.answered(received, now).ifPresent(probe -> take(probe, received, now));
+        schedule.answered(received, now).ifPresent(probe -> take(probe, received, now));
     }
 
     private void take(FrontDoorProbe probe, FrontDoorResult received, Instant now) {
         explainedAt = received.isGood() || probe.isDirect() ? explainedAt : now;
-        FrontDoorResult result = worked.weigh(
-                path, probe, probe.isDirect() ? received : passage.weigh(received, clients.servedAt(), now));
-        requests.countUnauthorized(path, probe, result);
+        FrontDoorResult result = successes.weigh(
+                path, probe, probe.isDirect() ? received : admission.weigh(received, clients.servedAt(), now));
+        schedule.countUnauthorized(path, probe, result);
         if (path.isFrontPage(probe) ? result.isServerError() : !result.isGood()) {
             fail(probe, result, now);
         } else {
@@ -271,63 +275,68 @@ final class PathProbeHistory {
             reached = path.reachesApplication(probe) ? answered : reached;
 
             if (answered && !path.is(Trait.HAND_WRITTEN)) {
-                worked.add(probe, result);
+                successes.add(probe, result);
             }
         }
-        if (requests.isRoundUnfinished()) {
-            requests.sendAt(now);
+        if (schedule.isRoundUnfinished()) {
+            schedule.sendAt(now);
             return;
         }
         if (failure != null || (reached && !path.isPort() && clients.areLost())) {
             clients.forgetFailures();
             errors = Optional.empty();
         }
-        recoveredAt = worked.wasDown() ? now : recoveredAt;
-        worked.down(false);
+        recoveredAt = successes.wasDown() ? now : recoveredAt;
+        successes.down(false);
         failure = null;
         pageless = false;
-        requests.continueAs(ProbeTrigger.REST);
+        schedule.continueAs(ProbeTrigger.REST);
         if (shown.result() == Result.FAILED) {
-            // The counters still show the outage's errors. The next probe that they bring on must not hide this response.
-            shown = evidence(now);
+            // The counters still show the outage's errors. The next probe that they bring on must not hide this
+            // response.
+            shown = observation(now);
         }
     }
 
     private void fail(FrontDoorProbe probe, FrontDoorResult result, Instant now) {
         ProbeFailureStreak next = ProbeFailureStreak.of(
-                probe, result, path.isFrontPage(probe) || worked.isFailure(path, probe, result, clients.total()), now);
+                probe,
+                result,
+                path.isFrontPage(probe) || successes.isFailure(path, probe, result, clients.total()),
+                now);
         failure = failure == null ? next : failure.then(next);
         good = null;
-        requests.startOver();
-        boolean meetsGuard = !probe.isDirect()
+        schedule.startOver();
+        boolean meetsAccessControl = !probe.isDirect()
                 && (path.is(Trait.ONLY_IN_DOUBT) || !probe.terms().awake().isEmpty());
-        requests.sendAt(failure.real() || !meetsGuard ? now.plus(failure.pause()) : Instant.MAX);
-        if (!probe.terms().logins().isEmpty()) {
-            requests.continueAs(ProbeTrigger.CHANGE);
+        schedule.sendAt(failure.real() || !meetsAccessControl ? now.plus(failure.pause()) : Instant.MAX);
+        if (!probe.terms().authServers().isEmpty()) {
+            schedule.continueAs(ProbeTrigger.CHANGE);
         }
-        if (requests.round() == ProbeTrigger.EXPLAIN) {
+        if (schedule.round() == ProbeTrigger.EXPLAIN) {
             graceEnd = Instant.MIN;
         }
     }
 
     /** Returns true if the evidence cannot change by time alone. */
     boolean isAtRest(Instant now) {
-        return !requests.awaitAnswer(now.plus(GRACE))
+        return !schedule.awaitsResponse(now.plus(GRACE))
                 && errors.isEmpty()
                 && graceEnd.equals(Instant.MIN)
                 && (shown.result() != Result.PENDING || path.isIdle());
     }
 
-    PathObservation evidence(Instant now) {
+    PathObservation observation(Instant now) {
         if (settled && isUndisturbed()) {
             return shown;
         }
-        PathHealthEvaluator judge = new PathHealthEvaluator(path, clients, worked, requests, shown, changed, now);
-        PathObservation asked = ofRequests(judge);
-        if (judge.areClientsLost(failure, errors, reached)) {
+        PathHealthEvaluator evaluator =
+                new PathHealthEvaluator(path, clients, successes, schedule, shown, changed, now);
+        PathObservation probed = ofRequests(evaluator);
+        if (evaluator.areClientsLost(failure, errors, reached)) {
             clients.giveUp();
         }
-        PathObservation found = judge.withClients(asked, errors, failure != null);
+        PathObservation found = evaluator.withClients(probed, errors, failure != null);
         if (found.result() != Result.PENDING || !now.isBefore(graceEnd)) {
             shown = found;
             graceEnd = Instant.MIN;
@@ -338,18 +347,18 @@ final class PathProbeHistory {
 
     /** A port's bytes are counted beside this object, so a port is always judged anew. */
     private boolean isUndisturbed() {
-        return failure == null && errors.isEmpty() && !requests.areOpen() && !path.isPort();
+        return failure == null && errors.isEmpty() && !schedule.areOpen() && !path.isPort();
     }
 
-    private PathObservation ofRequests(PathHealthEvaluator judge) {
-        if (failure != null && judge.isUnlikeClients(failure)) {
+    private PathObservation ofRequests(PathHealthEvaluator evaluator) {
+        if (failure != null && evaluator.isUnlikeClients(failure)) {
             dropRequest(failure);
-            return judge.servedClients();
+            return evaluator.servedClients();
         }
         if (failure == null) {
-            return pageless ? judge.servedClients() : judge.ofAnswer(good);
+            return pageless ? evaluator.servedClients() : evaluator.ofResponse(good);
         }
-        PathObservation seen = judge.ofFailure(failure);
+        PathObservation seen = evaluator.ofFailure(failure);
         return isOfMiddleware(failure) ? FailedProbeRemedies.ofMiddleware(path, seen) : seen;
     }
 
@@ -358,7 +367,7 @@ final class PathProbeHistory {
         return streak.real()
                 && reached
                 && !path.reachesApplication(streak.probe())
-                && !path.application().guards().deciding().isEmpty()
+                && !path.application().accessControl().deciding().isEmpty()
                 && Set.of(HTTP_FORBIDDEN, HTTP_INTERNAL_ERROR)
                         .contains(streak.probeResult().status());
     }
@@ -366,13 +375,13 @@ final class PathProbeHistory {
     /** The clients are the evidence until they fail or the request path changes. */
     private void dropRequest(ProbeFailureStreak streak) {
         failure = null;
-        requests.continueAs(ProbeTrigger.REST);
+        schedule.continueAs(ProbeTrigger.REST);
         if (path.isFrontPage(streak.probe())) {
-            requests.sendAt(streak.last());
+            schedule.sendAt(streak.last());
         } else {
-            worked.forget();
+            successes.forget();
             pageless = true;
-            requests.sendNoMore();
+            schedule.sendNoMore();
         }
     }
 }

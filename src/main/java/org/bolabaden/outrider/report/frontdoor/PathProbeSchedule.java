@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class PathProbeSchedule {
-    private static final Duration BETWEEN_LOGINS = Duration.ofMinutes(1);
+    private static final Duration BETWEEN_AUTH_PROBES = Duration.ofMinutes(1);
 
     private final Deque<FrontDoorProbe> unsent = new ArrayDeque<>();
     private Http401Streak unauthorized = Http401Streak.NONE;
     private ProbeTrigger round = ProbeTrigger.CHANGE;
     private Instant due = Instant.MAX;
     private Instant answeredAt = Instant.MIN;
-    private Instant loginAskedAt = Instant.MIN;
+    private Instant authProbedAt = Instant.MIN;
     private @Nullable FrontDoorProbe underWay;
     private boolean outdated;
 
@@ -71,8 +71,8 @@ final class PathProbeSchedule {
         unauthorized = unauthorized.after(path, probe, result);
     }
 
-    boolean mayAskLogin(Instant now) {
-        return now.isAfter(loginAskedAt.plus(BETWEEN_LOGINS));
+    boolean mayProbeAuth(Instant now) {
+        return now.isAfter(authProbedAt.plus(BETWEEN_AUTH_PROBES));
     }
 
     boolean isDue(Instant now) {
@@ -80,7 +80,7 @@ final class PathProbeSchedule {
     }
 
     /** Returns true while a request is under way, or should be by that time. */
-    boolean awaitAnswer(Instant time) {
+    boolean awaitsResponse(Instant time) {
         return underWay != null || isDue(time);
     }
 
@@ -116,7 +116,7 @@ final class PathProbeSchedule {
         sent.ifPresent(probe -> {
             answeredAt = now;
             if (round.isOfClients() && !probe.isDirect() && result.kind() != Kind.NOT_SENT) {
-                loginAskedAt = now;
+                authProbedAt = now;
             }
         });
         return sent;

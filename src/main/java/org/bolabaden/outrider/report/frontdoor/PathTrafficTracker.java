@@ -5,8 +5,8 @@ import java.time.Instant;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 
 /**
- * What a proxy's counters show of one request path's clients, without this node's own requests. Time is an argument. Not
- * thread-safe.
+ * What a proxy's counters show of one request path's clients, without this node's own requests. Time is an argument.
+ * Not thread-safe.
  */
 final class PathTrafficTracker {
     // A page that a client leaves ends many requests at once.

@@ -30,42 +30,45 @@ final class PeriodicProbeSchedule {
     void repeat(Instant now) {
         Instant aged = now.minus(PERIOD);
         Instant recovered = now.minus(RECOVERING);
-        for (List<PathProbeHistory> ways : applications) {
-            if (!isFreshAndWell(ways, aged, recovered)) {
-                due(ways, now).forEach(history -> history.repeat(now));
+        for (List<PathProbeHistory> histories : applications) {
+            if (!isFreshAndWell(histories, aged, recovered)) {
+                due(histories, now).forEach(history -> history.repeat(now));
             }
         }
     }
 
     /** This holds for nearly all applications in every round, so it allocates nothing. */
-    private static boolean isFreshAndWell(List<PathProbeHistory> ways, Instant aged, Instant recovered) {
+    private static boolean isFreshAndWell(List<PathProbeHistory> histories, Instant aged, Instant recovered) {
         boolean fresh = false;
-        for (PathProbeHistory way : ways) {
-            if (way.recoveredAt().isAfter(recovered) || way.failingSince().isPresent()) {
+        for (PathProbeHistory history : histories) {
+            if (history.recoveredAt().isAfter(recovered)
+                    || history.failingSince().isPresent()) {
                 return false;
             }
-            fresh |= way.answeredAt().isAfter(aged);
+            fresh |= history.answeredAt().isAfter(aged);
         }
         return fresh;
     }
 
-    private static List<PathProbeHistory> due(List<PathProbeHistory> ways, Instant now) {
-        boolean recovering = ways.stream().anyMatch(way -> way.recoveredAt().isAfter(now.minus(RECOVERING)));
+    private static List<PathProbeHistory> due(List<PathProbeHistory> histories, Instant now) {
+        boolean recovering =
+                histories.stream().anyMatch(history -> history.recoveredAt().isAfter(now.minus(RECOVERING)));
         Instant aged = now.minus(recovering ? AFTER_OUTAGE : PERIOD);
-        Optional<Instant> failing =
-                ways.stream().flatMap(way -> way.failingSince().stream()).max(Instant::compareTo);
+        Optional<Instant> failing = histories.stream()
+                .flatMap(history -> history.failingSince().stream())
+                .max(Instant::compareTo);
         if (failing.isPresent()) {
             // What fails for one host of an application may well fail for the others.
-            return ways.stream()
-                    .filter(way -> way.isQuietSince(Collections.max(List.of(aged, failing.get()))))
+            return histories.stream()
+                    .filter(history -> history.isQuietSince(Collections.max(List.of(aged, failing.get()))))
                     .toList();
         }
-        return ways.stream()
-                        .anyMatch(
-                                way -> way.awaitsAnswer(now) || way.answeredAt().isAfter(aged))
+        return histories.stream()
+                        .anyMatch(history -> history.awaitsResponse(now)
+                                || history.answeredAt().isAfter(aged))
                 ? List.of()
-                : ways.stream()
-                        .filter(way -> way.isQuietSince(aged))
+                : histories.stream()
+                        .filter(history -> history.isQuietSince(aged))
                         .min(Comparator.comparing(PathProbeHistory::answeredAt))
                         .stream()
                         .toList();

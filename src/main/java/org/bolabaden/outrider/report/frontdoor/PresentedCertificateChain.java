@@ -64,7 +64,7 @@ record PresentedCertificateChain(List<X509Certificate> chain) {
         context.init(new KeyManager[0], new TrustManager[] {recorder}, null);
         try (SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true)) {
             SSLParameters parameters = tls.getSSLParameters();
-            parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(host)));
+            parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.serverName(host)));
             tls.setSSLParameters(parameters);
             tls.startHandshake();
         }

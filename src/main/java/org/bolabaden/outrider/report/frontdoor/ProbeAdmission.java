@@ -14,16 +14,16 @@ final class ProbeAdmission {
     // Access control that has refused the probe and served clients must serve none for this long.
     private static final Duration WITHOUT_CLIENTS = Duration.ofMinutes(2);
 
-    private PathAccessControl guards = PathAccessControl.NONE;
+    private PathAccessControl accessControl = PathAccessControl.NONE;
     private boolean tried;
     private boolean passed;
     private boolean contradicted;
-    private Instant askedAt = Instant.MIN;
+    private Instant probedAt = Instant.MIN;
 
     /** Takes the request path's access control. What others have answered says nothing of it. */
     void follow(PathAccessControl next) {
-        if (!next.equals(guards)) {
-            guards = next;
+        if (!next.equals(accessControl)) {
+            accessControl = next;
             tried = false;
             passed = false;
             contradicted = false;
@@ -35,11 +35,11 @@ final class ProbeAdmission {
      * served, since a middleware may start a sleeping application.
      */
     boolean callsForProbe(ClientRequestCounts grown, Instant now) {
-        boolean desired = grown.served() > 0 ? !tried : passed && grown.forbidden() > 0;
-        if (guards.deciding().isEmpty() || !desired || now.isBefore(askedAt.plus(BETWEEN_PROBES))) {
+        boolean needed = grown.served() > 0 ? !tried : passed && grown.forbidden() > 0;
+        if (accessControl.deciding().isEmpty() || !needed || now.isBefore(probedAt.plus(BETWEEN_PROBES))) {
             return false;
         }
-        askedAt = now;
+        probedAt = now;
         return true;
     }
 
@@ -50,10 +50,10 @@ final class ProbeAdmission {
 
     /** Takes the response to a request through access control, and returns it as it counts. */
     FrontDoorResult weigh(FrontDoorResult result, Instant lastServed, Instant now) {
-        if (guards.deciding().isEmpty() || result.kind() == FrontDoorResult.Kind.NOT_SENT) {
+        if (accessControl.deciding().isEmpty() || result.kind() == FrontDoorResult.Kind.NOT_SENT) {
             return result;
         }
-        askedAt = tried ? askedAt : Instant.MIN;
+        probedAt = tried ? probedAt : Instant.MIN;
         tried = true;
         if (result.status() != HttpURLConnection.HTTP_FORBIDDEN) {
             passed |= result.isGood();

@@ -58,7 +58,7 @@ record ProbeFailureStreak(
     }
 
     /** Returns the request path's observation with this failure in it. */
-    PathObservation evidence(RequestPath path, PathObservation.Result result) {
+    PathObservation observation(RequestPath path, PathObservation.Result result) {
         RequestPathStep step = probeResult.hadNoConnection() && !path.is(RequestPath.Trait.DIRECT)
                 ? RequestPathStep.ROUTER
                 : RequestPathStep.CONTAINER;
@@ -70,7 +70,7 @@ record ProbeFailureStreak(
                 .with(
                         result,
                         step,
-                        probe + " " + probeResult.words(),
+                        probe + " " + probeResult.text(),
                         real ? FailedProbeRemedies.ofFailure(path) : FailedProbeRemedies.toVerify(path, probeResult));
     }
 }

@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Limits the repeated requests of all request paths that are known to fail. They take turns, so an auth server that takes
- * hundreds of names down costs the proxy no more than six names would. When one request path works again, each other gets a
- * request at once. Not thread-safe.
+ * Limits the repeated requests of all request paths that are known to fail. They take turns, so an auth server that
+ * takes hundreds of names down costs the proxy no more than six names would. When one request path works again, each
+ * other gets a request at once. Not thread-safe.
  */
 final class ProbeRetryRateLimit {
     private static final int AT_ONCE = 2;
@@ -17,7 +17,7 @@ final class ProbeRetryRateLimit {
     // One request path that comes and goes must not have all others asked each time.
     private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(30);
 
-    private Instant nextTurn = Instant.MIN;
+    private Instant nextSlot = Instant.MIN;
     private Instant swept = Instant.MIN;
     private int failing;
 
@@ -29,16 +29,17 @@ final class ProbeRetryRateLimit {
             swept = now;
         }
         failing = known.size();
-        List<PathProbeHistory> turn = known.stream()
-                .filter(way -> way.isDue(now))
+        List<PathProbeHistory> admitted = known.stream()
+                .filter(history -> history.isDue(now))
                 .sorted(Comparator.comparing(PathProbeHistory::answeredAt))
-                .limit(now.isBefore(nextTurn) ? 0 : AT_ONCE)
+                .limit(now.isBefore(nextSlot) ? 0 : AT_ONCE)
                 .toList();
-        if (!turn.isEmpty()) {
-            nextTurn = now.plus(APART);
+        if (!admitted.isEmpty()) {
+            nextSlot = now.plus(APART);
         }
         return all.stream()
-                .filter(way -> !way.isKnownToFail() || way.answeredAt().isBefore(swept) || turn.contains(way))
+                .filter(history ->
+                        !history.isKnownToFail() || history.answeredAt().isBefore(swept) || admitted.contains(history))
                 .toList();
     }
 }

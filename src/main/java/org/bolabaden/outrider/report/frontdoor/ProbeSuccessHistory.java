@@ -8,8 +8,9 @@ import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
 import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 
 /**
- * Remembers which requests of one request path have worked, through any update of its containers. A bad response is an outage
- * only for such a request, or if it is the proxy's own. Many healthy applications have no front page. Not thread-safe.
+ * Remembers which requests of one request path have worked, through any update of its containers. A bad response is an
+ * outage only for such a request, or if it is the proxy's own. Many healthy applications have no front page. Not
+ * thread-safe.
  */
 final class ProbeSuccessHistory {
     private static final int NOT_FOUND = 404;
@@ -87,7 +88,7 @@ final class ProbeSuccessHistory {
                     Kind.NOT_SENT, "is not sent, since Outrider cannot connect to the container");
         }
         if (path.is(Trait.DIRECT) && !result.isGood() && result.kind() != Kind.REFUSED) {
-            return FrontDoorResult.without(Kind.NOT_SENT, result.words());
+            return FrontDoorResult.without(Kind.NOT_SENT, result.text());
         }
         if (isNewRefusal(path, probe, result)) {
             return result.doubted();
@@ -127,10 +128,10 @@ final class ProbeSuccessHistory {
     }
 
     /** Returns how to probe the request path's containers. What access control has answered says nothing of them. */
-    ContainerProbeResult.Question request(RequestPath path) {
+    ContainerProbeResult.ContainerProbes containerProbes(RequestPath path) {
         boolean open = !path.is(Trait.SHIELDED);
         List<FrontDoorProbe> containers = path.application().containers();
-        return new ContainerProbeResult.Question(
+        return new ContainerProbeResult.ContainerProbes(
                 containers,
                 atContainer || (open && any()),
                 containers.stream()

@@ -7,8 +7,8 @@ import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The reasons to probe a request path, from the weakest to the strongest. Each has its requests, which are sent until one
- * fails. Pure.
+ * The reasons to probe a request path, from the weakest to the strongest. Each has its requests, which are sent until
+ * one fails. Pure.
  */
 enum ProbeTrigger {
     /** The last probe is a minute old. */
@@ -31,12 +31,12 @@ enum ProbeTrigger {
     /**
      * Returns the requests in their order.
      *
-     * @param throughLogin whether access control may see a request that clients' failures have brought on
+     * @param throughAuth whether access control may see a request that clients' failures have brought on
      */
-    List<FrontDoorProbe> requests(RequestPath path, Optional<FrontDoorProbe> atProxy, boolean throughLogin) {
+    List<FrontDoorProbe> probes(RequestPath path, Optional<FrontDoorProbe> atProxy, boolean throughAuth) {
         return Stream.of(
                         path.atContainer(),
-                        atProxy.flatMap(probe -> atProxy(path, probe, throughLogin)),
+                        atProxy.flatMap(probe -> atProxy(path, probe, throughAuth)),
                         path.application().frontPage().filter(_ -> this == SECOND_OPINION))
                 .flatMap(Optional::stream)
                 .toList();
@@ -52,8 +52,8 @@ enum ProbeTrigger {
         return ports.isEmpty() ? Optional.empty() : Optional.of(probe.ifOpen(ports));
     }
 
-    private Optional<FrontDoorProbe> atProxy(RequestPath path, FrontDoorProbe probe, boolean throughLogin) {
-        if (isOfClients() && throughLogin) {
+    private Optional<FrontDoorProbe> atProxy(RequestPath path, FrontDoorProbe probe, boolean throughAuth) {
+        if (isOfClients() && throughAuth) {
             return Optional.of(probe.ifOpen(List.of()));
         }
         if (this == GUARD) {
@@ -66,7 +66,7 @@ enum ProbeTrigger {
             return Optional.of(probe);
         }
         // An auth server that is dead sees nothing either, and its site is gone.
-        List<Endpoint> logins = path.application().logins();
-        return logins.isEmpty() ? Optional.empty() : Optional.of(probe.ifOneIsDead(logins));
+        List<Endpoint> authServers = path.application().authServers();
+        return authServers.isEmpty() ? Optional.empty() : Optional.of(probe.ifOneIsDead(authServers));
     }
 }

@@ -77,7 +77,7 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     }
 
     /** Returns true for a route that its checks spare too: it has an exact path, or its label forbids requests. */
-    boolean isNeverAsked() {
+    boolean isNeverProbed() {
         return service.route().isPresent()
                 && serving.stream().anyMatch(backend -> pageOf(backend.check()).isEmpty());
     }
@@ -121,7 +121,9 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
 
     private static Optional<String> pageOf(HealthCheckDefinition check) {
         if (check instanceof HealthCheckDefinition.Several several) {
-            return several.parts().stream().flatMap(one -> pageOf(one).stream()).findFirst();
+            return several.parts().stream()
+                    .flatMap(part -> pageOf(part).stream())
+                    .findFirst();
         }
         return check instanceof HealthCheckDefinition.Http http
                         && http.common().port().isEmpty()
@@ -148,22 +150,23 @@ record ProbedService(Service service, List<Backend> serving, String path, Option
     }
 
     /**
-     * Returns the request path with its request. Where no check asks for a page, a healthy application may refuse that request.
+     * Returns the request path with its request. Where no check asks for a page, a healthy application may refuse that
+     * request.
      */
-    RequestPath asking(RequestPath requestPath, FrontDoorProbe visit) {
+    RequestPath withProbe(RequestPath requestPath, FrontDoorProbe base) {
         if (serving.isEmpty()) {
             return requestPath;
         }
         Backend first = serving.getFirst();
-        boolean http2 = service.wire().http2()
+        boolean http2 = service.protocol().http2()
                 || service.route().filter(DiscoveredRoute::http2).isPresent();
-        FrontDoorProbe probe = visit.following(hasWrittenPage() ? Optional.empty() : scope);
+        FrontDoorProbe probe = base.following(hasWrittenPage() ? Optional.empty() : scope);
         Optional<FrontDoorProbe> frontPage = service.route()
-                .filter(route -> !route.path().equals(path) && route.guard() == AuthMiddlewarePresence.NONE)
+                .filter(route -> !route.path().equals(path) && route.auth() == AuthMiddlewarePresence.NONE)
                 .filter(route -> !Rule.readOrGuess(route.rule()).isExactPath(route.askedName(), route.path()))
-                .map(route -> visit.following(scope).at(route.path()));
+                .map(route -> base.following(scope).at(route.path()));
         return requestPath
-                .asking(probe)
+                .withProbe(probe)
                 .endingAt(new PathApplication("", List.of(), List.of(), frontPage))
                 .servedBy(first)
                 .with(

@@ -16,11 +16,11 @@ final class ProxyCertificateFaults {
      *
      * @param missing the names that have lacked the fleet's certificate for long enough
      */
-    static List<CertificateFault> of(CertificateComparison view, Set<String> missing) {
+    static List<CertificateFault> of(CertificateComparison comparison, Set<String> missing) {
         Stream<CertificateFault> ending =
-                view.endingSoon().stream().map(certificate -> ending(certificate, view.now()));
+                comparison.endingSoon().stream().map(certificate -> ending(certificate, comparison.now()));
         Stream<CertificateFault> ignored =
-                missing.stream().filter(view::holds).limit(1).map(ProxyCertificateFaults::ignored);
+                missing.stream().filter(comparison::holds).limit(1).map(ProxyCertificateFaults::ignored);
         return Stream.concat(ending, ignored).toList();
     }
 

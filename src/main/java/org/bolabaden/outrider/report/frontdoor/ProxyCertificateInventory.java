@@ -58,7 +58,7 @@ public final class ProxyCertificateInventory {
      * The certificates that the proxy last presented, and the host names for which it has failed to present the fleet's
      * certificate for longer than the grace period.
      */
-    private record Found(CertificateComparison view, Set<String> missing) {}
+    private record Found(CertificateComparison comparison, Set<String> missing) {}
 
     public ProxyCertificateInventory(FleetCertificateRepository fleet, EventSink events, InstantSource clock) {
         this.fleet = fleet;
@@ -109,29 +109,31 @@ public final class ProxyCertificateInventory {
         }
         List<PeerCertificateStatus> peers = now.sharing() ? fleet.peers() : List.of();
         List<CertificateMetadata> held =
-                fleet.held().stream().map(CertificateWithKey::facts).toList();
-        if (!held.equals(found.view().held())) {
+                fleet.held().stream().map(CertificateWithKey::metadata).toList();
+        if (!held.equals(found.comparison().held())) {
             handshakes.resetRetries();
         }
-        Map<String, TlsHandshakeResult> responses = new HashMap<>();
+        Map<String, TlsHandshakeResult> results = new HashMap<>();
         targets.forEach(
-                target -> handshakes.of(target).ifPresent(result -> responses.put(target.host(), result.response())));
-        CertificateComparison view = new CertificateComparison(responses, held, offered(peers), clock.instant());
-        found = new Found(view, lasting(view.missing()));
-        faults.set(ProxyCertificateFaults.of(view, found.missing()));
-        doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
+                target -> handshakes.of(target).ifPresent(result -> results.put(target.host(), result.response())));
+        CertificateComparison comparison = new CertificateComparison(results, held, atPeers(peers), clock.instant());
+        found = new Found(comparison, lasting(comparison.missing()));
+        faults.set(ProxyCertificateFaults.of(comparison, found.missing()));
+        doubtful = targets.stream()
+                .filter(target -> comparison.doubts(target.host()))
+                .toList();
         boolean heard = !held.isEmpty()
                 || peers.stream().noneMatch(peer -> peer.contact() == PeerCertificateStatus.Contact.UNKNOWN);
-        boolean asked = responses.size() == targets.size() || view.isProxyDown();
-        if (heard && asked && found.missing().size() == graceEnds.size()) {
+        boolean complete = results.size() == targets.size() || comparison.isProxyDown();
+        if (heard && complete && found.missing().size() == graceEnds.size()) {
             decided = true;
         }
     }
 
-    private static List<CertificateMetadata> offered(List<PeerCertificateStatus> peers) {
+    private static List<CertificateMetadata> atPeers(List<PeerCertificateStatus> peers) {
         return peers.stream()
                 .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
-                .flatMap(peer -> peer.report().stream().flatMap(report -> report.held().stream()))
+                .flatMap(peer -> peer.inventory().stream().flatMap(report -> report.held().stream()))
                 .toList();
     }
 
@@ -157,21 +159,21 @@ public final class ProxyCertificateInventory {
         Found now = found;
         Map<String, String> unserved = new HashMap<>();
         records.forEach(
-                record -> now.view().against(record, now.missing()).ifPresent(why -> unserved.put(record, why)));
+                record -> now.comparison().against(record, now.missing()).ifPresent(why -> unserved.put(record, why)));
         return Optional.of(unserved);
     }
 
     /** Returns each certificate that the proxy presents, with the names for which it does. */
     public Map<PresentedCertificate, List<String>> shown() {
-        return found.view().shown();
+        return found.comparison().shown();
     }
 
     /** Describes the certificate that the proxy last presented for each host. */
     public Map<String, String> described() {
-        Map<String, TlsHandshakeResult> responses = found.view().responses();
-        return descriptions.of(List.of(responses), () -> {
+        Map<String, TlsHandshakeResult> results = found.comparison().results();
+        return descriptions.of(List.of(results), () -> {
             Map<String, String> all = new HashMap<>();
-            responses.forEach((host, response) -> response.shown()
+            results.forEach((host, result) -> result.shown()
                     .ifPresent(shown -> all.put(
                             host,
                             "for " + shown.names() + ", until "
@@ -182,11 +184,11 @@ public final class ProxyCertificateInventory {
 
     /** Returns true if the proxy last answered for the host with a certificate for other names, or with none. */
     public boolean lacks(String host) {
-        return found.view().responses().get(HostPattern.sample(host)) instanceof TlsHandshakeResult.HasNone;
+        return found.comparison().results().get(HostPattern.sample(host)) instanceof TlsHandshakeResult.HasNone;
     }
 
     public List<CertificateFault> faults() {
-        return faults.present();
+        return faults.current();
     }
 
     /**
@@ -194,8 +196,8 @@ public final class ProxyCertificateInventory {
      * {@link PresentedCertificateValidator} reports them with the host names that they break.
      */
     List<Cause> causes(Instant now) {
-        Set<String> expired = found.view().endingSoon().stream()
-                .filter(one -> one.isExpired(now))
+        Set<String> expired = found.comparison().endingSoon().stream()
+                .filter(certificate -> certificate.isExpired(now))
                 .map(ProxyCertificateFaults::subject)
                 .collect(Collectors.toSet());
         return faults.causes(now).stream()
@@ -223,9 +225,9 @@ public final class ProxyCertificateInventory {
         Map<Tags, Long> series = new HashMap<>();
         shown().keySet().stream()
                 .sorted(Comparator.comparing(PresentedCertificate::notAfter))
-                .forEach(one -> series.putIfAbsent(
-                        Tags.of("name", one.names().names().getFirst()),
-                        value.apply(one).toSeconds()));
+                .forEach(certificate -> series.putIfAbsent(
+                        Tags.of("name", certificate.names().names().getFirst()),
+                        value.apply(certificate).toSeconds()));
         return series;
     }
 }

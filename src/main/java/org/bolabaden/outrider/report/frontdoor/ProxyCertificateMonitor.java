@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 final class ProxyCertificateMonitor {
     private final TlsHandshakeProber handshakes;
-    private final ProxyCertificateInventory edge;
+    private final ProxyCertificateInventory inventory;
     private final HealthRecheckOnCertificateChange backends;
     private final CertificateTrustCache trust = new CertificateTrustCache();
     private List<HttpsName> served = List.of();
@@ -48,9 +48,11 @@ final class ProxyCertificateMonitor {
     }
 
     ProxyCertificateMonitor(
-            TlsHandshakeProber handshakes, ProxyCertificateInventory edge, HealthRecheckOnCertificateChange backends) {
+            TlsHandshakeProber handshakes,
+            ProxyCertificateInventory inventory,
+            HealthRecheckOnCertificateChange backends) {
         this.handshakes = handshakes;
-        this.edge = edge;
+        this.inventory = inventory;
         this.backends = backends;
     }
 
@@ -58,15 +60,15 @@ final class ProxyCertificateMonitor {
      * Makes the handshakes that are due, and returns the names whose certificates have a confirmed fault. Most calls
      * find nothing due, and return the last result. Blocks for some seconds at most.
      *
-     * @param authorities the files with the CAs that clients trust beside the system's
+     * @param caFiles the files with the CAs that clients trust beside the system's
      */
-    Map<ServedHostName, RequestPathStepFault> look(List<HttpsName> names, List<Path> authorities) {
-        boolean changed = follow(names, edge.targets());
-        if (changed || anyFault || handshakes.isDue() || !edge.isSettled()) {
-            edge.doubtful().forEach(handshakes::retry);
+    Map<ServedHostName, RequestPathStepFault> check(List<HttpsName> names, List<Path> caFiles) {
+        boolean changed = follow(names, inventory.targets());
+        if (changed || anyFault || handshakes.isDue() || !inventory.isSettled()) {
+            inventory.doubtful().forEach(handshakes::retry);
             backends.compareWith(handshakes.run());
-            edge.update(edgeTargets, handshakes);
-            boolean otherTrust = trust.follow(authorities);
+            inventory.update(edgeTargets, handshakes);
+            boolean otherTrust = trust.follow(caFiles);
             if (changed || anyFault || otherTrust || handshakes.changes() != judgedChanges || isOutOfDate()) {
                 judge();
             }
@@ -77,7 +79,7 @@ final class ProxyCertificateMonitor {
 
     /** Returns true if no handshake waits, and no response is expected to change. */
     boolean isAtRest() {
-        return !anyFault && !handshakes.isDue() && edge.isSettled();
+        return !anyFault && !handshakes.isDue() && inventory.isSettled();
     }
 
     /** Gives the schedule the targets of both lists, and returns true if one of the lists has changed. */

@@ -89,12 +89,12 @@ final class ProxyListenAddresses {
     }
 
     /** The files with the CAs that the user has named for the nodes' certificates. */
-    static List<Path> authorities(Configuration running) {
+    static List<Path> caFiles(Configuration running) {
         return Stream.concat(
                         running.settings().caFilesOfSites().stream(),
                         running.registry().backends().stream()
                                 .filter(backend -> backend.url().isPresent())
-                                .flatMap(backend -> backend.upstreamTls().ca().stream()))
+                                .flatMap(backend -> backend.backendTls().ca().stream()))
                 .distinct()
                 .toList();
     }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  */
 final class RedirectFollower {
     private static final String COOKIE = "Cookie";
-    private static final int MAX = 4_000;
+    private static final int MAX_LENGTH = 4_000;
 
     private RedirectFollower() {}
 
@@ -50,7 +50,7 @@ final class RedirectFollower {
     private static boolean isInScope(FrontDoorProbe from, String page) {
         return from.terms()
                 .scope()
-                .filter(rule -> Rule.readOrGuess(rule).answer(from.host(), page.split("\\?", 2)[0]) == Rule.Answer.YES)
+                .filter(rule -> Rule.readOrGuess(rule).match(from.host(), page.split("\\?", 2)[0]) == Rule.Match.YES)
                 .isPresent();
     }
 
@@ -66,6 +66,6 @@ final class RedirectFollower {
     }
 
     private static boolean isSendable(String text) {
-        return text.length() <= MAX && text.matches("[ -~]+");
+        return text.length() <= MAX_LENGTH && text.matches("[ -~]+");
     }
 }

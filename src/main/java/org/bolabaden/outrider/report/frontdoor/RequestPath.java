@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  * The request path to one host or port through one of this node's proxies, and how to verify it.
  *
  * @param known the evidence without a request
- * @param visit empty if no request is to be sent
+ * @param probe empty if no request is to be sent
  * @param version all that lies on the request path; when it changes, the last response no longer counts
  * @param counters the names under which the proxy may count the clients, the most exact first
  * @param serving the backend that gets the requests, or one of them
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 record RequestPath(
         String proxy,
         PathObservation known,
-        Optional<FrontDoorProbe> visit,
+        Optional<FrontDoorProbe> probe,
         Set<Trait> traits,
         List<?> version,
         List<String> counters,
@@ -45,8 +45,8 @@ record RequestPath(
          */
         DIRECT,
         /**
-         * An auth server, an allowlist or the demand for a certificate answers in the application's place, so the container
-         * itself is asked.
+         * An auth server, an allowlist or the demand for a certificate answers in the application's place, so the
+         * container itself is asked.
          */
         SHIELDED,
         /** No request may be sent to this node's container, so its clients are all the evidence. */
@@ -58,10 +58,10 @@ record RequestPath(
     }
 
     /** Returns a request path that gets no request. */
-    static RequestPath of(String proxy, String name, String host, Result result, String seen, String next) {
+    static RequestPath of(String proxy, String name, String host, Result result, String seen, String remedy) {
         return new RequestPath(
                 proxy,
-                new PathObservation(name, host, result, RequestPathStep.ROUTER, seen, next, ""),
+                new PathObservation(name, host, result, RequestPathStep.ROUTER, seen, remedy, ""),
                 Optional.empty(),
                 Set.of(),
                 List.of(),
@@ -80,7 +80,7 @@ record RequestPath(
         return of(proxy, name, host, Result.SPARED, "Outrider cannot probe this route", "");
     }
 
-    RequestPath asking(FrontDoorProbe probe) {
+    RequestPath withProbe(FrontDoorProbe probe) {
         return new RequestPath(
                 proxy, known, Optional.of(probe), traits, version, counters, serving, application, router);
     }
@@ -90,7 +90,7 @@ record RequestPath(
                 ? new RequestPath(
                         proxy,
                         known,
-                        visit,
+                        probe,
                         Stream.concat(traits.stream(), Stream.of(trait)).collect(Collectors.toSet()),
                         version,
                         counters,
@@ -102,24 +102,24 @@ record RequestPath(
 
     RequestPath dependingOn(Object... parts) {
         return new RequestPath(
-                proxy, known, visit, traits, List.of(version, List.of(parts)), counters, serving, application, router);
+                proxy, known, probe, traits, List.of(version, List.of(parts)), counters, serving, application, router);
     }
 
     RequestPath countedAs(String... names) {
-        return new RequestPath(proxy, known, visit, traits, version, List.of(names), serving, application, router);
+        return new RequestPath(proxy, known, probe, traits, version, List.of(names), serving, application, router);
     }
 
     RequestPath servedBy(Backend backend) {
         return new RequestPath(
-                proxy, known, visit, traits, version, counters, Optional.of(backend), application, router);
+                proxy, known, probe, traits, version, counters, Optional.of(backend), application, router);
     }
 
-    RequestPath passing(String words) {
+    RequestPath passing(String text) {
         return new RequestPath(
                 proxy,
                 new PathObservation(
-                        known.name(), known.host(), known.result(), known.step(), known.seen(), known.next(), words),
-                visit,
+                        known.name(), known.host(), known.result(), known.step(), known.seen(), known.remedy(), text),
+                probe,
                 traits,
                 version,
                 counters,
@@ -129,11 +129,11 @@ record RequestPath(
     }
 
     RequestPath endingAt(PathApplication end) {
-        return new RequestPath(proxy, known, visit, traits, version, counters, serving, end, router);
+        return new RequestPath(proxy, known, probe, traits, version, counters, serving, end, router);
     }
 
     RequestPath byRouter(String name) {
-        return new RequestPath(proxy, known, visit, traits, version, counters, serving, application, name);
+        return new RequestPath(proxy, known, probe, traits, version, counters, serving, application, name);
     }
 
     /** Returns the request that goes round what shields the container. */
@@ -159,7 +159,7 @@ record RequestPath(
 
     /** Returns true if the request path waits for a backend or for the proxy, so that earlier responses say nothing. */
     boolean isIdle() {
-        return visit.isEmpty() && known.result() == Result.PENDING;
+        return probe.isEmpty() && known.result() == Result.PENDING;
     }
 
     boolean isPort() {

@@ -46,7 +46,7 @@ final class RequestPathFinder {
             ProbedService probed = ProbedService.of(planned, byHost);
             List<?> inputs = List.of(
                     probed,
-                    traefik.map(proxy -> proxy.fatesOf(probed)),
+                    traefik.map(proxy -> proxy.outcomesOf(probed)),
                     haproxy.filter(_ -> probed.service().route().isEmpty()));
             all.addAll(last.of(planned.service().name(), inputs, () -> ofService(probed, settings, traefik, haproxy)));
         }
@@ -66,22 +66,22 @@ final class RequestPathFinder {
         boolean forTraefik =
                 settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
         boolean byTraefik = service.route().isPresent() || (forTraefik && service.section() == RegistrySection.HTTP);
-        List<RequestPath> ways = new ArrayList<>();
+        List<RequestPath> paths = new ArrayList<>();
         if (byTraefik) {
-            traefik.ifPresent(proxy -> proxy.of(probed).forEach(ways::add));
+            traefik.ifPresent(proxy -> proxy.of(probed).forEach(paths::add));
         }
         if (service.route().isEmpty()) {
             haproxy.ifPresent(
-                    read -> new HaproxyPathFinder(settings, read).of(probed).forEach(ways::add));
+                    read -> new HaproxyPathFinder(settings, read).of(probed).forEach(paths::add));
         }
-        if (ways.isEmpty()) {
-            ways.add(unseen(probed.name(), byTraefik, settings, haproxy.isPresent()));
+        if (paths.isEmpty()) {
+            paths.add(unseen(probed.name(), byTraefik, settings, haproxy.isPresent()));
         }
         if (service.route().isEmpty()) {
             PathApplication application = probed.written();
-            ways.replaceAll(path -> path.endingAt(path.application().withRequestsOf(application)));
+            paths.replaceAll(path -> path.endingAt(path.application().withRequestsOf(application)));
         }
-        return ways;
+        return paths;
     }
 
     private static RequestPath unseen(String name, boolean byTraefik, NodeSettings settings, boolean haproxyAnswers) {
@@ -114,7 +114,7 @@ final class RequestPathFinder {
                 "Write 'health_checks: {front_door: on}' into watcher.yaml.");
     }
 
-    private static RequestPath unverified(String name, String why, String next) {
-        return RequestPath.of("", name, "", Result.UNVERIFIED, why, next);
+    private static RequestPath unverified(String name, String why, String remedy) {
+        return RequestPath.of("", name, "", Result.UNVERIFIED, why, remedy);
     }
 }

@@ -41,7 +41,8 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the evidence for every request path through this node's proxies. Only the front door's thread may call {@link #look}.
+ * Keeps the evidence for every request path through this node's proxies. Only the front door's thread may call
+ * {@link #check}.
  */
 public final class RequestPathMonitor {
 
@@ -50,26 +51,26 @@ public final class RequestPathMonitor {
 
     private final Inputs inputs;
     private final FrontDoorQueue queue;
-    private final ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
+    private final ProbeRetryRateLimit retryLimit = new ProbeRetryRateLimit();
     private final Queue<FrontDoorQueue.Sent> responses = new ConcurrentLinkedQueue<>();
     private final MemoizedResult<List<RequestPath>> made = new MemoizedResult<>();
     private final KeyedMemoizer<ServiceName, List<RequestPath>> byService = new KeyedMemoizer<>();
     private final MemoizedResult<Map<String, ClientRequestCounts>> traefikCounts = new MemoizedResult<>();
-    private final Queue<Question> requests = new ConcurrentLinkedQueue<>();
-    private final List<Question> open = new ArrayList<>();
+    private final Queue<ProbeRequest> requests = new ConcurrentLinkedQueue<>();
+    private final List<ProbeRequest> open = new ArrayList<>();
     private final Runnable wake;
     // The request paths whose proxy is silent or whose container is away, the oldest first.
     private final LinkedHashMap<String, PathProbeHistory> dormant = new LinkedHashMap<>();
-    private PeriodicProbeSchedule turns = new PeriodicProbeSchedule(List.of());
+    private PeriodicProbeSchedule periodic = new PeriodicProbeSchedule(List.of());
     private @Nullable Set<String> inherited;
-    private volatile Map<String, List<ContainerProbeResult.Question>> copies = Map.of();
-    private Map<String, PathProbeHistory> records = Map.of();
+    private volatile Map<String, List<ContainerProbeResult.ContainerProbes>> copies = Map.of();
+    private Map<String, PathProbeHistory> histories = Map.of();
     private List<RequestPath> followed = List.of();
     private Map<String, ClientRequestCounts> countedByTraefik = Map.of();
     private Map<String, RequestCounts> countedByHaproxy = Map.of();
     private boolean atRest;
     private boolean haproxyAnswers;
-    private volatile List<PathObservation> evidence = List.of();
+    private volatile List<PathObservation> observations = List.of();
     private volatile List<PathObservation> withoutTraefik = List.of();
     private volatile List<SiteRequestPathFault> failedContainers = List.of();
 
@@ -90,7 +91,7 @@ public final class RequestPathMonitor {
             Runnable changed,
             Runnable peers) {}
 
-    private record Question(String name, CountDownLatch answered) {}
+    private record ProbeRequest(String name, CountDownLatch answered) {}
 
     RequestPathMonitor(Inputs inputs, TraefikProbeRateLimiter rateLimiter, Runnable wake) {
         this.wake = wake;
@@ -99,11 +100,11 @@ public final class RequestPathMonitor {
     }
 
     /** Sends the requests that are due, and weighs the responses that have come. It waits for none. */
-    void look(
+    void check(
             PlanToApply update,
             Optional<TraefikConfig> traefik,
-            Map<ServedHostName, TraefikRouterMatcher.Fate> fates,
-            Map<String, Boolean> passed) {
+            Map<ServedHostName, TraefikRouterMatcher.Outcome> outcomes,
+            Map<String, Boolean> passthrough) {
         Instant now = Instant.EPOCH.plusNanos(System.nanoTime());
         Optional<HaproxyFrontends.Reading> haproxy = inputs.haproxy().flatMap(HaproxyFrontends::read);
         haproxyAnswers = haproxy.isPresent();
@@ -111,22 +112,23 @@ public final class RequestPathMonitor {
                 .filter(template -> !template.isBuiltin())
                 .map(template -> new File(template.input()).lastModified())
                 .toList();
-        List<RequestPath> ways = made.of(
-                List.of(update.plan().sequence(), traefik, fates, passed, haproxy, templates),
+        List<RequestPath> paths = made.of(
+                List.of(update.plan().sequence(), traefik, outcomes, passthrough, haproxy, templates),
                 () -> RequestPathFinder.of(
                         update,
-                        traefik.map(
-                                config -> new TraefikPathFinder(update.running(), config, fates, passed, templates)),
+                        traefik.map(config ->
+                                new TraefikPathFinder(update.running(), config, outcomes, passthrough, templates)),
                         haproxy,
                         byService));
-        boolean changed = follow(ways, now);
-        boolean answered = takeAnswers(now);
+        boolean changed = follow(paths, now);
+        boolean answered = takeResponses(now);
         boolean counted = count(changed, now);
         measure(now);
         takeRequests(now);
-        turns.repeat(now);
+        periodic.repeat(now);
         if (changed || answered || counted || !atRest || !areAllAtRest(now)) {
-            pace.admit(records.values(), now)
+            retryLimit
+                    .admit(histories.values(), now)
                     .forEach(history -> history.next(now).ifPresent(probe -> queue.add(history.path(), probe)));
             queue.relieve();
             publish(now);
@@ -136,16 +138,16 @@ public final class RequestPathMonitor {
     }
 
     private boolean areAllAtRest(Instant now) {
-        return records.values().stream().allMatch(history -> history.isAtRest(now));
+        return histories.values().stream().allMatch(history -> history.isAtRest(now));
     }
 
-    private boolean takeAnswers(Instant now) {
+    private boolean takeResponses(Instant now) {
         Map<List<String>, ClientRequestCounts> own = new HashMap<>();
         boolean any = false;
         for (FrontDoorQueue.Sent sent = responses.poll(); sent != null; sent = responses.poll()) {
             any = true;
             RequestPath path = sent.path();
-            PathProbeHistory history = recordOf(path);
+            PathProbeHistory history = historyOf(path);
             if (history != null) {
                 history.take(sent.result(), now);
             }
@@ -157,7 +159,8 @@ public final class RequestPathMonitor {
         }
         if (any) {
             // Several request paths may share one counter.
-            records.values()
+            histories
+                    .values()
                     .forEach(history -> counterOf(history.path())
                             .map(counter -> own.get(List.of(history.path().proxy(), counter)))
                             .ifPresent(counted -> history.clients().discount(counted, now)));
@@ -168,17 +171,18 @@ public final class RequestPathMonitor {
     private void measure(Instant now) {
         Map<String, SiteWideErrorRate> errors = new HashMap<>();
         inputs.errors().get().forEach((service, measured) -> errors.put(service.value(), measured));
-        records.values()
+        histories
+                .values()
                 .forEach(history -> history.measure(
                         Optional.ofNullable(errors.get(history.path().known().name())), now));
     }
 
     /**
-     * Has the request paths of a service or host probed at once, and waits that long for the evidence. Any thread may call
-     * this.
+     * Has the request paths of a service or host probed at once, and waits that long for the evidence. Any thread may
+     * call this.
      */
-    void askNow(String name, Duration timeout) throws InterruptedException {
-        Question request = new Question(name, new CountDownLatch(1));
+    void probeNow(String name, Duration timeout) throws InterruptedException {
+        ProbeRequest request = new ProbeRequest(name, new CountDownLatch(1));
         requests.add(request);
         wake.run();
         var _ = request.answered().await(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -187,27 +191,29 @@ public final class RequestPathMonitor {
     }
 
     private void takeRequests(Instant now) {
-        for (Question request = requests.poll(); request != null; request = requests.poll()) {
-            waysOf(request).forEach(history -> history.askNow(now));
+        for (ProbeRequest request = requests.poll(); request != null; request = requests.poll()) {
+            historiesOf(request).forEach(history -> history.probeNow(now));
             open.add(request);
         }
     }
 
     private void closeRequests(Instant now) {
         open.stream()
-                .filter(request -> waysOf(request).noneMatch(history -> history.awaitsAnswer(now)))
+                .filter(request -> historiesOf(request).noneMatch(history -> history.awaitsResponse(now)))
                 .forEach(request -> request.answered().countDown());
         open.removeIf(request -> request.answered().getCount() == 0);
     }
 
-    private Stream<PathProbeHistory> waysOf(Question request) {
-        return records.values().stream()
+    private Stream<PathProbeHistory> historiesOf(ProbeRequest request) {
+        return histories.values().stream()
                 .filter(history -> history.path().known().name().equals(request.name()));
     }
 
-    /** Probes this node's containers of a service on the caller's thread. The response is no evidence for the overview. */
-    ContainerProbeResult askOwnCopy(String service) {
-        return ContainerProbeResult.ask(copies.getOrDefault(service, List.of()));
+    /**
+     * Probes this node's containers of a service on the caller's thread. The response is no evidence for the overview.
+     */
+    ContainerProbeResult probeOwnCopy(String service) {
+        return ContainerProbeResult.probe(copies.getOrDefault(service, List.of()));
     }
 
     /** Returns the names that have a request path through HAProxy, while that does not answer. */
@@ -225,21 +231,21 @@ public final class RequestPathMonitor {
         return atRest;
     }
 
-    private boolean follow(List<RequestPath> ways, Instant now) {
-        boolean same = ways.equals(followed);
-        followed = ways;
+    private boolean follow(List<RequestPath> paths, Instant now) {
+        boolean same = paths.equals(followed);
+        followed = paths;
         if (same) {
             return false;
         }
         Map<String, PathProbeHistory> next = new LinkedHashMap<>();
-        for (RequestPath path : ways) {
-            PathProbeHistory history = Objects.requireNonNullElseGet(recordOf(path), () -> newRecord(path, now));
+        for (RequestPath path : paths) {
+            PathProbeHistory history = Objects.requireNonNullElseGet(historyOf(path), () -> newHistory(path, now));
             if (next.putIfAbsent(path.key(), history) == null) {
                 history.follow(path, now);
             }
         }
 
-        records.forEach((key, history) -> {
+        histories.forEach((key, history) -> {
             if (!next.containsKey(key)) {
                 PathObservation known = history.path().known();
                 history.follow(RequestPath.pending(history.path().proxy(), known.name(), known.host()), now);
@@ -250,37 +256,37 @@ public final class RequestPathMonitor {
         while (dormant.size() > MAX_DORMANT) {
             dormant.pollFirstEntry();
         }
-        records = next;
-        turns = new PeriodicProbeSchedule(next.values());
+        histories = next;
+        periodic = new PeriodicProbeSchedule(next.values());
         return true;
     }
 
-    private PathProbeHistory newRecord(RequestPath path, Instant now) {
+    private PathProbeHistory newHistory(RequestPath path, Instant now) {
         if (inherited == null) {
             inherited = inputs.down().get();
         }
         PathProbeHistory history = new PathProbeHistory(path, now);
-        history.worked().down(inherited.contains(path.known().name()));
+        history.successes().down(inherited.contains(path.known().name()));
         return history;
     }
 
-    private @Nullable PathProbeHistory recordOf(RequestPath path) {
-        return records.containsKey(path.key()) ? records.get(path.key()) : dormant.get(path.key());
+    private @Nullable PathProbeHistory historyOf(RequestPath path) {
+        return histories.containsKey(path.key()) ? histories.get(path.key()) : dormant.get(path.key());
     }
 
-    private boolean count(boolean newWays, Instant now) {
+    private boolean count(boolean newPaths, Instant now) {
         RouterHttpStatusCounts results = inputs.traefik().results();
         Map<String, ClientRequestCounts> traefik =
                 traefikCounts.of(List.of(results), () -> ClientRequestCounts.of(results));
         Map<String, RequestCounts> haproxy =
                 inputs.haproxy().map(HaproxyFrontends::requests).orElse(Map.of());
-        if (!newWays && traefik.equals(countedByTraefik) && haproxy.equals(countedByHaproxy)) {
+        if (!newPaths && traefik.equals(countedByTraefik) && haproxy.equals(countedByHaproxy)) {
             return false;
         }
         countedByTraefik = traefik;
         countedByHaproxy = haproxy;
         boolean changed = false;
-        for (PathProbeHistory history : records.values()) {
+        for (PathProbeHistory history : histories.values()) {
             changed |= !history.path().counters().isEmpty() && history.count(countsOf(history.path()), now);
             if (history.path().isPort() && !history.path().counters().isEmpty()) {
                 inputs.haproxy()
@@ -324,14 +330,14 @@ public final class RequestPathMonitor {
                         arrived ? Stream.of(result.status()) : Stream.empty())
                 .forEach(status -> path.serving()
                         .ifPresent(backend -> inputs.counts()
-                                .visited(backend, path.proxy().equals(OverviewInput.HAPROXY), status, each)));
+                                .probed(backend, path.proxy().equals(OverviewInput.HAPROXY), status, each)));
     }
 
     private void publish(Instant now) {
         List<PathObservation> all = new ArrayList<>();
         List<SiteRequestPathFault> failed = new ArrayList<>();
-        for (PathProbeHistory history : records.values()) {
-            PathObservation seen = history.evidence(now);
+        for (PathProbeHistory history : histories.values()) {
+            PathObservation seen = history.observation(now);
             all.add(seen);
             if (seen.result() == Result.FAILED
                     && seen.step() == RequestPathStep.CONTAINER
@@ -344,19 +350,20 @@ public final class RequestPathMonitor {
                                 PathObservation.KIND,
                                 "a failing request",
                                 seen.account(),
-                                seen.next(),
+                                seen.remedy(),
                                 false)));
             }
         }
-        copies = records.values().stream()
+        copies = histories.values().stream()
                 .filter(history -> !history.path().application().containers().isEmpty())
                 .collect(Collectors.groupingBy(
                         history -> history.path().known().name(),
-                        Collectors.mapping(history -> history.worked().request(history.path()), Collectors.toList())));
-        if (!all.equals(evidence)) {
-            evidence = List.copyOf(all);
+                        Collectors.mapping(
+                                history -> history.successes().containerProbes(history.path()), Collectors.toList())));
+        if (!all.equals(observations)) {
+            observations = List.copyOf(all);
             Iterator<PathObservation> seen = all.iterator();
-            withoutTraefik = records.values().stream()
+            withoutTraefik = histories.values().stream()
                     .map(history -> withoutTraefik(history.path(), seen.next()))
                     .toList();
             inputs.changed().run();
@@ -374,8 +381,8 @@ public final class RequestPathMonitor {
     }
 
     /** The caller says whether Traefik answers, because this monitor's own thread may be waiting for it. */
-    List<PathObservation> evidence(boolean traefikAnswers) {
-        return traefikAnswers ? evidence : withoutTraefik;
+    List<PathObservation> observations(boolean traefikAnswers) {
+        return traefikAnswers ? observations : withoutTraefik;
     }
 
     List<SiteRequestPathFault> failedContainers() {

@@ -8,13 +8,13 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Words what lies on a request path. Of an address it shows only the scheme, the host and the port, since the rest may be
- * secret. Pure.
+ * Words what lies on a request path. Of an address it shows only the scheme, the host and the port, since the rest may
+ * be secret. Pure.
  */
 final class RequestPathText {
 
     private static final int MAX_NAMED = 6;
-    private static final int MAX = 300;
+    private static final int MAX_TEXT = 300;
 
     private RequestPathText() {}
 
@@ -26,7 +26,7 @@ final class RequestPathText {
         if (!servers.isEmpty()) {
             parts.add("to " + listed(servers.stream().map(RequestPathText::origin)));
         }
-        return parts.isEmpty() ? "" : PrintableText.line("Requests go " + String.join(" ", parts), MAX);
+        return parts.isEmpty() ? "" : PrintableText.line("Requests go " + String.join(" ", parts), MAX_TEXT);
     }
 
     private static String listed(Stream<String> names) {

@@ -22,21 +22,21 @@ import org.bolabaden.outrider.support.names.HostName;
 record RouterMiddlewareChain(
         Router router, List<Middleware> middlewares, List<TraefikService> services, List<URI> servers) {
     static RouterMiddlewareChain of(Router router, TraefikConfig traefik, RouterChainResolver chains) {
-        List<RouterChain> passages = chains.passages(
+        List<RouterChain> resolved = chains.chainsOf(
                 router, router.entryPoints().stream().findFirst().orElse(""));
         return new RouterMiddlewareChain(
                 router,
-                passages.stream()
+                resolved.stream()
                         .flatMap(chain -> chain.middlewares().stream())
                         .distinct()
                         .toList(),
-                passages.stream().flatMap(chain -> chain.services().stream()).toList(),
+                resolved.stream().flatMap(chain -> chain.services().stream()).toList(),
                 new NestedServiceServerFinder(traefik.http().services()).servers(router.service()));
     }
 
     /** Returns the rule for the paths that stay with a router. The rules that take its own page too are below it. */
     static String scope(String own, Stream<String> ofHost, String host, String page) {
-        return ofHost.filter(rule -> Rule.readOrGuess(rule).answer(host, page.split("\\?", 2)[0]) == Rule.Answer.NO)
+        return ofHost.filter(rule -> Rule.readOrGuess(rule).match(host, page.split("\\?", 2)[0]) == Rule.Match.NO)
                 .sorted()
                 .map(rule -> " && !(" + rule + ")")
                 .collect(Collectors.joining("", "(" + own + ")", ""));
@@ -56,15 +56,15 @@ record RouterMiddlewareChain(
     RequestPath addTo(RequestPath requestPath, Optional<String> page, Optional<String> scope, boolean checked) {
         List<Endpoint> ports = servers.stream().map(Endpoint::of).toList();
         boolean callsOut = has("forwardauth");
-        boolean shielded = middlewares.stream().anyMatch(Middleware::guards)
+        boolean shielded = middlewares.stream().anyMatch(Middleware::controlsAccess)
                 || (!requestPath.isIdle()
-                        && !requestPath.visit().map(FrontDoorProbe::path).equals(page));
+                        && !requestPath.probe().map(FrontDoorProbe::path).equals(page));
         List<FrontDoorProbe> containers = page.map(
                         path -> containers(requestPath.known().host(), path, scope))
                 .orElse(List.of());
         return requestPath
-                .visit()
-                .map(probe -> requestPath.asking(
+                .probe()
+                .map(probe -> requestPath.withProbe(
                         (shielded ? probe.following(Optional.empty()) : probe).ifOpen(callsOut ? ports : List.of())))
                 .orElse(requestPath)
                 .with(Trait.ONLY_IN_DOUBT, has("plugin") || (callsOut && ports.isEmpty()))
@@ -74,7 +74,7 @@ record RouterMiddlewareChain(
                 .endingAt(new PathApplication(
                         servers.isEmpty() || (checked && !shielded) ? "" : router.service(),
                         containers,
-                        logins(),
+                        authServers(),
                         requestPath.application().frontPage(),
                         PathAccessControl.of(middlewares)))
                 .dependingOn(
@@ -92,7 +92,7 @@ record RouterMiddlewareChain(
     }
 
     private boolean has(String type) {
-        return middlewares.stream().anyMatch(one -> one.type().equals(type));
+        return middlewares.stream().anyMatch(middleware -> middleware.type().equals(type));
     }
 
     /**
@@ -102,13 +102,14 @@ record RouterMiddlewareChain(
     private List<FrontDoorProbe> containers(String host, String page, Optional<String> scope) {
         if (services.size() != 1
                 || middlewares.stream()
-                        .anyMatch(one -> one.rewritesPath() && one.type().endsWith("regex"))) {
+                        .anyMatch(middleware ->
+                                middleware.rewritesPath() && middleware.type().endsWith("regex"))) {
             return List.of();
         }
         String path = asReceived(page);
         return servers.stream()
                 .filter(url -> services.getFirst().healthyServers().contains(url.toString())
-                        && isAskable(url)
+                        && mayBeProbed(url)
                         && path.matches("/[!-~]*"))
                 .map(url -> FrontDoorProbe.request(Endpoint.of(url), "https".equals(url.getScheme()), host, path)
                         .following(scope.filter(_ -> path.equals(page)))
@@ -116,7 +117,7 @@ record RouterMiddlewareChain(
                 .toList();
     }
 
-    private static boolean isAskable(URI url) {
+    private static boolean mayBeProbed(URI url) {
         return String.valueOf(url.getScheme()).startsWith("http")
                 && HostName.isAddress(Endpoint.of(url).host());
     }
@@ -143,13 +144,14 @@ record RouterMiddlewareChain(
         };
     }
 
-    private List<Endpoint> logins() {
+    private List<Endpoint> authServers() {
         return middlewares.stream()
-                .filter(one -> one.type().equals("forwardauth"))
-                .flatMap(one -> NestedServiceServerFinder.parse(
-                        one.settings().at("address").text())
-                        .stream())
-                .filter(RouterMiddlewareChain::isAskable)
+                .filter(middleware -> middleware.type().equals("forwardauth"))
+                .flatMap(middleware ->
+                        NestedServiceServerFinder.parse(
+                                middleware.settings().at("address").text())
+                                .stream())
+                .filter(RouterMiddlewareChain::mayBeProbed)
                 .map(Endpoint::of)
                 .toList();
     }

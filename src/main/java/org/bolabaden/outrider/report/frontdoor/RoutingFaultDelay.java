@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
 
 /**
  * Says when a name that Traefik does not route becomes a fault. Until then it is pending. Time is an argument. Not
@@ -23,7 +23,7 @@ final class RoutingFaultDelay {
     static final Duration LOADING = Duration.ofSeconds(3);
     private static final Duration FOR_EACH_NAME = Duration.ofMillis(25);
     // A file that is rewritten all the time must not hide a router that never comes.
-    private static final Duration MAX = Duration.ofMinutes(1);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private final Set<ServedHostName> everRouted = new HashSet<>();
     private Map<ServedHostName, Instant> unroutedSince = Map.of();
@@ -34,20 +34,20 @@ final class RoutingFaultDelay {
      *
      * @param rewritten when Traefik's file was last seen to change
      */
-    Set<ServedHostName> faulty(Map<ServedHostName, Fate> fates, Instant rewritten, Instant now) {
+    Set<ServedHostName> faulty(Map<ServedHostName, Outcome> outcomes, Instant rewritten, Instant now) {
         Map<ServedHostName, Instant> unrouted = new HashMap<>();
         Set<ServedHostName> due = new HashSet<>();
-        Duration forNewName = LOADING.plus(FOR_EACH_NAME.multipliedBy(fates.size()));
-        everRouted.retainAll(fates.keySet());
-        fates.forEach((name, fate) -> {
-            if (fate instanceof Fate.Routed) {
+        Duration forNewName = LOADING.plus(FOR_EACH_NAME.multipliedBy(outcomes.size()));
+        everRouted.retainAll(outcomes.keySet());
+        outcomes.forEach((name, outcome) -> {
+            if (outcome instanceof Outcome.Routed) {
                 everRouted.add(name);
                 return;
             }
             Instant since = unroutedSince.getOrDefault(name, now);
-            Instant end = fate instanceof Fate.Unknown && !everRouted.contains(name)
+            Instant end = outcome instanceof Outcome.Unknown && !everRouted.contains(name)
                     ? Collections.min(
-                            List.of(Collections.max(List.of(since, rewritten)).plus(forNewName), since.plus(MAX)))
+                            List.of(Collections.max(List.of(since, rewritten)).plus(forNewName), since.plus(MAX_DELAY)))
                     : since.plus(LOADING);
             unrouted.put(name, since);
             if (faulty.contains(name) || !now.isBefore(end)) {

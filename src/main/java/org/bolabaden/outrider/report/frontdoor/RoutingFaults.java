@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
-import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -22,12 +22,12 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable, boolean slow) {
     private static final int MAX_ERROR = 200;
 
-    Optional<RequestPathStepFault> of(ServedHostName name, Fate fate) {
-        return switch (fate) {
-            case Fate.Routed _ -> Optional.empty();
-            case Fate.Taken taken -> Optional.of(taken(taken.by()));
-            case Fate.Disabled disabled -> Optional.of(disabled(disabled.router()));
-            case Fate.Unknown _ -> Optional.of(written.test(name.shown()) ? notLoaded() : notWritten());
+    Optional<RequestPathStepFault> of(ServedHostName name, Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Routed _ -> Optional.empty();
+            case Outcome.Taken taken -> Optional.of(taken(taken.by()));
+            case Outcome.Disabled disabled -> Optional.of(disabled(disabled.router()));
+            case Outcome.Unknown _ -> Optional.of(written.test(name.shown()) ? notLoaded() : notWritten());
         };
     }
 

@@ -44,7 +44,7 @@ final class TlsHandshakeProber {
     // These wait behind the urgent ones, so that retries at a hung proxy do not starve the other proxy.
     private final Set<Target> waiting = new LinkedHashSet<>();
     private long lastSample;
-    private long nextTurn;
+    private long nextSlot;
     private long changes;
 
     /** A host name at an address where a proxy takes HTTPS. */
@@ -107,7 +107,7 @@ final class TlsHandshakeProber {
         this.proxy = proxy;
         this.nanoTime = nanoTime;
         this.lastSample = nanoTime.getAsLong();
-        this.nextTurn = lastSample;
+        this.nextSlot = lastSample;
     }
 
     /** Sets the targets. The new ones are asked in the given order, and the results of all others are forgotten. */
@@ -135,7 +135,7 @@ final class TlsHandshakeProber {
 
     /** Returns the time until the next round: the usual one, or less if handshakes only wait for their turn. */
     Duration pause(Duration usual) {
-        long left = nextTurn - nanoTime.getAsLong();
+        long left = nextSlot - nanoTime.getAsLong();
         return left > 0 && !(urgent.isEmpty() && waiting.isEmpty())
                 ? Duration.ofNanos(Math.clamp(left, MAX_ROUND.toNanos(), usual.toNanos()))
                 : usual;
@@ -158,7 +158,9 @@ final class TlsHandshakeProber {
         }
     }
 
-    /** Asks for another handshake for a target whose response should change, after a pause that grows while it stays. */
+    /**
+     * Asks for another handshake for a target whose response should change, after a pause that grows while it stays.
+     */
     void retry(Target target) {
         Result known = results.get(target);
         if (known != null
@@ -187,27 +189,27 @@ final class TlsHandshakeProber {
             waiting.addAll(overdue(began));
         }
         Map<Target, PresentedCertificateChain> changed = new HashMap<>();
-        while (!(urgent.isEmpty() && waiting.isEmpty()) && mayAsk(began)) {
+        while (!(urgent.isEmpty() && waiting.isEmpty()) && mayHandshake(began)) {
             Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
-            ask(next).ifPresent(chain -> changed.put(next, chain));
-            nextTurn = nanoTime.getAsLong()
+            handshake(next).ifPresent(chain -> changed.put(next, chain));
+            nextSlot = nanoTime.getAsLong()
                     + rateLimiter.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE).toNanos();
         }
         return changed;
     }
 
-    private boolean mayAsk(long roundBegan) {
+    private boolean mayHandshake(long roundBegan) {
         long now = nanoTime.getAsLong();
-        return now - roundBegan < MAX_ROUND.toNanos() && now - nextTurn >= 0;
+        return now - roundBegan < MAX_ROUND.toNanos() && now - nextSlot >= 0;
     }
 
     private Optional<Target> nextInTurn() {
         Map<Optional<PresentedCertificateChain>, Long> lastSeen = new HashMap<>();
-        results.values().forEach(one -> lastSeen.merge(one.shown(), one.at(), Math::max));
+        results.values().forEach(result -> lastSeen.merge(result.shown(), result.at(), Math::max));
         return results.entrySet().stream()
-                .min(Comparator.comparingLong((Map.Entry<Target, Result> one) ->
-                                lastSeen.getOrDefault(one.getValue().shown(), 0L))
-                        .thenComparingLong(one -> one.getValue().at()))
+                .min(Comparator.comparingLong((Map.Entry<Target, Result> entry) ->
+                                lastSeen.getOrDefault(entry.getValue().shown(), 0L))
+                        .thenComparingLong(entry -> entry.getValue().at()))
                 .map(Map.Entry::getKey);
     }
 
@@ -215,15 +217,15 @@ final class TlsHandshakeProber {
         Map<Endpoint, Long> names =
                 results.keySet().stream().collect(Collectors.groupingBy(Target::address, Collectors.counting()));
         return results.entrySet().stream()
-                .filter(one -> now - one.getValue().at()
+                .filter(entry -> now - entry.getValue().at()
                         >= MAX_WAIT_PER_NAME.toNanos()
-                                * (names.getOrDefault(one.getKey().address(), 0L) + 1))
+                                * (names.getOrDefault(entry.getKey().address(), 0L) + 1))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** Makes one handshake, and returns the chain if it is new for the target. */
-    private Optional<PresentedCertificateChain> ask(Target target) {
+    private Optional<PresentedCertificateChain> handshake(Target target) {
         urgent.remove(target);
         waiting.remove(target);
         Optional<PresentedCertificateChain> shown = shared(proxy.apply(target));
@@ -240,7 +242,7 @@ final class TlsHandshakeProber {
             return Optional.empty();
         }
         changes++;
-        askOthersAfterChange(target, before, after);
+        recheckOthersAfterChange(target, before, after);
         return shown;
     }
 
@@ -253,7 +255,7 @@ final class TlsHandshakeProber {
                 .orElse(shown);
     }
 
-    private void askOthersAfterChange(Target changed, Result before, Result after) {
+    private void recheckOthersAfterChange(Target changed, Result before, Result after) {
         boolean renewed =
                 before.response().shown().isPresent() && !after.response().equals(before.response());
         results.forEach((other, known) -> {

@@ -45,7 +45,7 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
         }
         Optional<DnsSettings.EdgeCheck> check = settings.dns()
                 .flatMap(dns -> dns.withdrawal().edge())
-                .filter(one -> one.url().map(URI::getScheme).equals(Optional.of("https")));
+                .filter(edgeCheck -> edgeCheck.url().map(URI::getScheme).equals(Optional.of("https")));
         Optional<Endpoint> address = ProxyListenAddresses.ofHaproxy(settings)
                 .or(() -> check.flatMap(DnsSettings.EdgeCheck::url).map(Endpoint::of))
                 .or(() -> traefik(settings, registry));
@@ -62,10 +62,13 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
 
     private static Set<String> names(Registry registry, Optional<DnsSettings.EdgeCheck> check) {
         Stream<String> checked = check.stream()
-                .flatMap(one -> one
-                        .host()
-                        .or(() -> one.url().map(url -> Endpoint.of(url).host()))
-                        .stream())
+                .flatMap(edgeCheck ->
+                        edgeCheck
+                                .host()
+                                .or(() -> edgeCheck
+                                        .url()
+                                        .map(url -> Endpoint.of(url).host()))
+                                .stream())
                 .filter(CertificateNames::isName);
         return Stream.concat(checked, TlsHostNames.of(registry).stream().map(HostPattern::sample))
                 .limit(MAX_NAMES)

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.frontdoor.RequestPath.Trait;
-import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -38,42 +38,42 @@ final class TraefikPathFinder {
 
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
-    private static final int MAX = 300;
+    private static final int MAX_TEXT = 300;
 
     private final Configuration running;
     private final TraefikConfig traefik;
     private final RouterChainResolver chains;
     private final List<Long> templates;
-    private final Map<String, Boolean> passedOn;
-    private final Map<List<String>, Fate> fates = new HashMap<>();
+    private final Map<String, Boolean> passthroughLoaded;
+    private final Map<List<String>, Outcome> outcomes = new HashMap<>();
     private final Map<String, List<Router>> byShortName;
 
     /**
      * Indexes what Traefik has.
      *
      * @param traefik its configuration apart from Outrider's
-     * @param passedOn whether it has the router of each name that is passed to another node
+     * @param passthroughLoaded whether it has the router of each name that is passed to another node
      * @param templates the versions of the user's templates, whose services are not read back
      */
     TraefikPathFinder(
             Configuration running,
             TraefikConfig traefik,
-            Map<ServedHostName, Fate> read,
-            Map<String, Boolean> passedOn,
+            Map<ServedHostName, Outcome> read,
+            Map<String, Boolean> passthroughLoaded,
             List<Long> templates) {
-        this.passedOn = passedOn;
+        this.passthroughLoaded = passthroughLoaded;
         this.running = running;
         this.traefik = traefik;
         this.chains = new RouterChainResolver(traefik);
         this.templates = templates;
-        read.forEach((name, fate) -> fates.put(List.of(name.service(), name.host()), fate));
+        read.forEach((name, outcome) -> outcomes.put(List.of(name.service(), name.host()), outcome));
         this.byShortName = Stream.concat(
                         traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
                 .sorted(Comparator.comparing(router -> router.tlsOptions().isEmpty()))
                 .collect(Collectors.groupingBy(Router::shortName));
     }
 
-    /** Returns all that {@link #of} reads beside the service and its {@link #fatesOf fates}. */
+    /** Returns all that {@link #of} reads beside the service and its {@link #outcomesOf fates}. */
     List<?> sharedInputs() {
         return List.of(
                 traefik,
@@ -83,9 +83,9 @@ final class TraefikPathFinder {
                 running.registry().discovery());
     }
 
-    List<Optional<Fate>> fatesOf(ProbedService probed) {
+    List<Optional<Outcome>> outcomesOf(ProbedService probed) {
         return probed.hosts()
-                .map(host -> Optional.ofNullable(fates.get(List.of(probed.name(), host))))
+                .map(host -> Optional.ofNullable(outcomes.get(List.of(probed.name(), host))))
                 .toList();
     }
 
@@ -98,38 +98,38 @@ final class TraefikPathFinder {
 
     private RequestPath of(ProbedService probed, String host) {
         RequestPath waiting = RequestPath.pending(OverviewInput.TRAEFIK, probed.name(), host);
-        Fate fate = fates.get(List.of(probed.name(), host));
-        if (fate == null || probed.serving().isEmpty()) {
+        Outcome outcome = outcomes.get(List.of(probed.name(), host));
+        if (outcome == null || probed.serving().isEmpty()) {
             return ownRouter(probed, host)
                     .map(router -> through(waiting, router, probed))
                     .orElse(waiting);
         }
-        if (!(fate instanceof Fate.Routed routed)) {
+        if (!(outcome instanceof Outcome.Routed routed)) {
             String why =
-                    switch (fate) {
-                        case Fate.Taken taken ->
+                    switch (outcome) {
+                        case Outcome.Taken taken ->
                             "Traefik sends the requests to the router "
                                     + taken.by().shortName();
-                        case Fate.Disabled disabled ->
+                        case Outcome.Disabled disabled ->
                             "Traefik has disabled the router: "
                                     + disabled.router().errors();
                         default -> "Traefik has no router for " + host;
                     };
-            return withoutRouter(probed.name(), host, why).with(Trait.UNSURE, !(fate instanceof Fate.Disabled));
+            return withoutRouter(probed.name(), host, why).with(Trait.UNSURE, !(outcome instanceof Outcome.Disabled));
         }
         boolean matches = probed.service()
                 .route()
                 .map(route -> takes(Rule.readOrGuess(route.rule()), host, probed.path()))
                 .orElse(true);
-        if (!matches || probed.isNeverAsked()) {
+        if (!matches || probed.isNeverProbed()) {
             RequestPath spared = RequestPath.spared(OverviewInput.TRAEFIK, probed.name(), host);
             return ownRouter(probed, host)
                     .filter(_ -> probed.serving().getFirst().local())
                     .map(router -> through(spared, router, probed).with(Trait.OWN_CONTAINER, true))
                     .orElse(spared);
         }
-        return request(routed.entryPoint(), host, probed.path())
-                .map(probe -> routed(probed.asking(waiting, probe), probed, routed))
+        return request(routed.mode(), host, probed.path())
+                .map(probe -> routed(probed.withProbe(waiting, probe), probed, routed))
                 .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, probed.name(), host));
     }
 
@@ -139,42 +139,43 @@ final class TraefikPathFinder {
                 name,
                 host,
                 Result.FAILED,
-                PrintableText.line(why, MAX),
+                PrintableText.line(why, MAX_TEXT),
                 "Correct the router or the file that Traefik's log names.");
     }
 
     private static boolean takes(Rule rule, String host, String path) {
-        return rule.answer(host, path.split("\\?", 2)[0]) == Rule.Answer.YES;
+        return rule.match(host, path.split("\\?", 2)[0]) == Rule.Match.YES;
     }
 
-    private Optional<FrontDoorProbe> request(TraefikRouterMatcher.Entrance entrance, String host, String path) {
-        return Optional.ofNullable(traefik.entryPoints().get(entrance.entryPoint()))
-                .flatMap(entryPoint -> ProxyListenAddresses.ofEntryPoint(running, entryPoint, entrance.tls()))
-                .map(address -> FrontDoorProbe.request(address, entrance.tls(), host, path));
+    private Optional<FrontDoorProbe> request(TraefikRouterMatcher.EntryPointMode mode, String host, String path) {
+        return Optional.ofNullable(traefik.entryPoints().get(mode.entryPoint()))
+                .flatMap(entryPoint -> ProxyListenAddresses.ofEntryPoint(running, entryPoint, mode.tls()))
+                .map(address -> FrontDoorProbe.request(address, mode.tls(), host, path));
     }
 
-    private RequestPath routed(RequestPath asking, ProbedService probed, Fate.Routed routed) {
-        RequestPath path = asking.dependingOn(routed, traefik.entryPoints());
+    private RequestPath routed(RequestPath probing, ProbedService probed, Outcome.Routed routed) {
+        RequestPath path = probing.dependingOn(routed, traefik.entryPoints());
         Optional<Router> own = ownRouter(probed, path.known().host());
         if (own.isPresent() && probed.serving().getFirst().local()) {
             return through(path, own.get(), probed).with(Trait.OWN_CONTAINER, true);
         }
         List<Middleware> middlewares =
                 RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), routed.middlewares());
-        // Only the container's node knows whether a middleware starts the container, and that node reports its own request.
-        boolean guarded = probed.service()
+        // Only the container's node knows whether a middleware starts the container, and that node reports its own
+        // request.
+        boolean isProtected = probed.service()
                 .route()
-                .filter(route -> route.guard() != AuthMiddlewarePresence.NONE)
+                .filter(route -> route.auth() != AuthMiddlewarePresence.NONE)
                 .isPresent();
         // A drained copy is off this request path, but redeploy has it probed.
         List<FrontDoorProbe> aside = own.map(
                         router -> through(path, router, probed).application().containers())
                 .orElse(path.application().containers());
-        PathAccessControl guards =
+        PathAccessControl accessControl =
                 probed.service().route().isEmpty() ? PathAccessControl.of(middlewares) : PathAccessControl.NONE;
-        return path.endingAt(path.application().with(aside).behind(guards))
+        return path.endingAt(path.application().with(aside).behind(accessControl))
                 .dependingOn(RouterMiddlewareChain.settingsOf(middlewares), templates)
-                .with(Trait.ONLY_IN_DOUBT, guarded)
+                .with(Trait.ONLY_IN_DOUBT, isProtected)
                 .countedAs(ClientRequestCounts.ofService(probed.name()))
                 .passing(RequestPathText.of(middlewares, probed.addresses()));
     }
@@ -214,8 +215,8 @@ final class TraefikPathFinder {
     }
 
     /**
-     * Returns the request paths of the passthrough names, and of the hosts that this node's routers ask for without their
-     * becoming a service.
+     * Returns the request paths of the passthrough names, and of the hosts that this node's routers ask for without
+     * their becoming a service.
      */
     Stream<RequestPath> ofOtherNames(PlannedRouting routing, Set<String> served) {
         Optional<NodeName> self =
@@ -226,8 +227,8 @@ final class TraefikPathFinder {
                         || row.source() == RequestedName.Source.TCP_ROUTER)
                 .collect(Collectors.groupingBy(RequestedName::host, TreeMap::new, Collectors.toList()));
         return Stream.concat(
-                routing.passed().stream()
-                        .flatMap(name -> passed(
+                routing.passthrough().stream()
+                        .flatMap(name -> passthrough(
                                 name, own.getOrDefault(name.copies().name().host(), List.of()))),
                 own.entrySet().stream()
                         .filter(host -> !served.contains(host.getKey()))
@@ -236,16 +237,16 @@ final class TraefikPathFinder {
 
     private Stream<Router> routers(RequestedName row) {
         Protocol protocol = row.source() == RequestedName.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
-        return byShortName.getOrDefault(row.asker(), List.of()).stream()
+        return byShortName.getOrDefault(row.requester(), List.of()).stream()
                 .filter(router -> router.protocol() == protocol);
     }
 
-    private Stream<RequestPath> passed(PassthroughService passthrough, List<RequestedName> rows) {
+    private Stream<RequestPath> passthrough(PassthroughService passthrough, List<RequestedName> rows) {
         String name = passthrough.service().name().value();
         String host = passthrough.copies().name().host();
         if (passthrough.isPassedOn()) {
             return Stream.of(Optional.ofNullable(
-                            passedOn.get(passthrough.copies().name().toString()))
+                            passthroughLoaded.get(passthrough.copies().name().toString()))
                     .map(loaded -> loaded
                             ? RequestPath.spared(OverviewInput.TRAEFIK, name, host)
                             : withoutRouter(name, host, "Traefik has no router for " + host + " (TLS passthrough)"))
@@ -262,8 +263,8 @@ final class TraefikPathFinder {
     }
 
     /**
-     * Returns one request path for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes
-     * before HTTP.
+     * Returns one request path for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS
+     * comes before HTTP.
      */
     private Stream<RequestPath> ofRouters(String name, String host, List<RequestedName> rows) {
         List<String> rules = rows.stream()
@@ -295,10 +296,10 @@ final class TraefikPathFinder {
                 .filter(servers -> servers.size() == 1)
                 .flatMap(servers -> address(servers.getFirst()))
                 .map(server -> RequestPath.pending(OverviewInput.TRAEFIK, name, host)
-                        .asking(FrontDoorProbe.connection(server))
+                        .withProbe(FrontDoorProbe.connection(server))
                         .with(Trait.DIRECT, true)
                         .passing(PrintableText.line(
-                                "The probed address is the server of the TCP router " + router.shortName(), MAX)));
+                                "The probed address is the server of the TCP router " + router.shortName(), MAX_TEXT)));
     }
 
     private static Optional<Endpoint> address(String server) {
@@ -345,9 +346,12 @@ final class TraefikPathFinder {
         Optional<String> scope = page.map(path -> RouterMiddlewareChain.scope(rule.text(), rules.stream(), host, path));
         RequestPath requestPath = page.filter(path -> reachable && takes(rule, host, path))
                 .flatMap(path -> request(
-                        new TraefikRouterMatcher.Entrance(router.entryPoints().getFirst(), tls), host, path))
+                        new TraefikRouterMatcher.EntryPointMode(
+                                router.entryPoints().getFirst(), tls),
+                        host,
+                        path))
                 .map(probe ->
-                        RequestPath.pending(OverviewInput.TRAEFIK, name, host).asking(probe.following(scope)))
+                        RequestPath.pending(OverviewInput.TRAEFIK, name, host).withProbe(probe.following(scope)))
                 .orElseGet(() -> RequestPath.spared(OverviewInput.TRAEFIK, name, host));
         return Optional.of(RouterMiddlewareChain.of(router, traefik, chains)
                 .addTo(requestPath, page, scope, false)

@@ -61,11 +61,11 @@ final class TraefikRouterMatcher {
      */
     static final class Kept {
         private final KeyedMemoizer<String, Entry> entries = new KeyedMemoizer<>();
-        private final KeyedMemoizer<ServedHostName, Fate> fates = new KeyedMemoizer<>();
+        private final KeyedMemoizer<ServedHostName, Outcome> outcomes = new KeyedMemoizer<>();
     }
 
     /** An entry point with or without TLS. Routers with TLS do not compete with those without. */
-    record Entrance(String entryPoint, boolean tls) {
+    record EntryPointMode(String entryPoint, boolean tls) {
         private boolean has(Router router) {
             return router.entryPoints().contains(entryPoint)
                     && router.tlsOptions().isPresent() == tls;
@@ -73,19 +73,19 @@ final class TraefikRouterMatcher {
     }
 
     /** What becomes of a client's request. */
-    sealed interface Fate {
+    sealed interface Outcome {
         /**
          * A router for the request's host gets the request.
          *
          * @param version changes with the definitions of the host's routers
          * @param middlewares those of the user's that the routers name
          */
-        record Routed(Entrance entryPoint, int version, List<String> middlewares) implements Fate {
+        record Routed(EntryPointMode mode, int version, List<String> middlewares) implements Outcome {
 
-            private static Routed by(List<Router> routers, Entrance entryPoint) {
-                List<Router> there = routers.stream().filter(entryPoint::has).toList();
+            private static Routed by(List<Router> routers, EntryPointMode mode) {
+                List<Router> there = routers.stream().filter(mode::has).toList();
                 return new Routed(
-                        entryPoint,
+                        mode,
                         there.stream().map(Router::definition).toList().hashCode(),
                         there.stream()
                                 .flatMap(router -> router.middlewares().stream())
@@ -96,13 +96,13 @@ final class TraefikRouterMatcher {
         }
 
         /** A router that does not name the request's host takes the request first. */
-        record Taken(Router by) implements Fate {}
+        record Taken(Router by) implements Outcome {}
 
         /** Traefik has disabled the host's router because of an error in it. */
-        record Disabled(Router router) implements Fate {}
+        record Disabled(Router router) implements Outcome {}
 
         /** Traefik has no router for the host. */
-        record Unknown() implements Fate {}
+        record Unknown() implements Outcome {}
     }
 
     /**
@@ -125,20 +125,20 @@ final class TraefikRouterMatcher {
                 }
             }
         }
-        kept.fates.begin(List.of(wide, tcpCatchAlls));
+        kept.outcomes.begin(List.of(wide, tcpCatchAlls));
     }
 
-    Fate fate(ServedHostName name) {
+    Outcome outcome(ServedHostName name) {
         List<Entry> ofHost = byHost.getOrDefault(name.host(), List.of());
-        return kept.fates.of(name, ofHost, () -> fate(name, ofHost));
+        return kept.outcomes.of(name, ofHost, () -> outcome(name, ofHost));
     }
 
-    private Fate fate(ServedHostName name, List<Entry> ofHost) {
+    private Outcome outcome(ServedHostName name, List<Entry> ofHost) {
         List<Entry> named = Stream.concat(ofHost.stream(), wide.stream().filter(entry -> hasByPattern(entry, name)))
                 .distinct()
                 .toList();
         List<Entry> fitting = named.stream()
-                .filter(entry -> entry.rule.answer(name.host(), name.path()) != Rule.Answer.NO)
+                .filter(entry -> entry.rule.match(name.host(), name.path()) != Rule.Match.NO)
                 .toList();
         // The path "/" may be a mere default, used when the host's rules name no path. So if no router matches "/",
         // consider all routers of the host.
@@ -149,17 +149,17 @@ final class TraefikRouterMatcher {
                 .filter(router -> !router.service().equals(NO_SERVICE))
                 .toList();
         if (serving.isEmpty() && own.size() > working.size()) {
-            return new Fate.Disabled(
+            return new Outcome.Disabled(
                     own.stream().filter(router -> !router.enabled()).findFirst().orElseThrow());
         }
         List<Router> routers = serving.isEmpty() ? working : serving;
-        List<Fate> fates = entryPoints(routers, name).stream()
-                .map(entryPoint -> fateAt(entryPoint, routers, name))
+        List<Outcome> outcomes = entryPoints(routers, name).stream()
+                .map(mode -> outcomeAt(mode, routers, name))
                 .toList();
-        return fates.stream()
-                .filter(Fate.Routed.class::isInstance)
+        return outcomes.stream()
+                .filter(Outcome.Routed.class::isInstance)
                 .findFirst()
-                .or(() -> fates.stream().findFirst())
+                .or(() -> outcomes.stream().findFirst())
                 .orElseGet(() -> byPattern(name));
     }
 
@@ -182,42 +182,41 @@ final class TraefikRouterMatcher {
      * Returns the routers' entry points, with or without TLS, at which to check the host name. Entry points for
      * clients are preferred, and among them HTTPS.
      */
-    private static List<Entrance> entryPoints(List<Router> routers, ServedHostName name) {
-        List<Entrance> all = routers.stream()
+    private static List<EntryPointMode> entryPoints(List<Router> routers, ServedHostName name) {
+        List<EntryPointMode> all = routers.stream()
                 .flatMap(router -> router.entryPoints().stream()
-                        .map(entryPoint ->
-                                new Entrance(entryPoint, router.tlsOptions().isPresent())))
+                        .map(entryPoint -> new EntryPointMode(
+                                entryPoint, router.tlsOptions().isPresent())))
                 .distinct()
                 .toList();
-        return preferring(
-                preferring(all, entryPoint -> name.entryPoints().contains(entryPoint.entryPoint())), Entrance::tls);
+        return preferring(preferring(all, mode -> name.entryPoints().contains(mode.entryPoint())), EntryPointMode::tls);
     }
 
-    private static List<Entrance> preferring(List<Entrance> all, Predicate<Entrance> better) {
+    private static List<EntryPointMode> preferring(List<EntryPointMode> all, Predicate<EntryPointMode> better) {
         return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
     }
 
-    private Fate fateAt(Entrance entryPoint, List<Router> routers, ServedHostName name) {
+    private Outcome outcomeAt(EntryPointMode mode, List<Router> routers, ServedHostName name) {
         Router best = routers.stream()
-                .filter(entryPoint::has)
+                .filter(mode::has)
                 .max(Comparator.comparingInt(Router::priority))
                 .orElseThrow();
-        return tcpCatchAll(entryPoint)
+        return tcpCatchAll(mode)
                 .or(() -> wideOnes(name, best.priority())
-                        .filter(entryPoint::has)
+                        .filter(mode::has)
                         .max(Comparator.comparingInt(Router::priority))
                         .filter(router -> (!router.isOwn() || passesOn(router)) && !leadsTo(router, routers, name)))
-                .<Fate>map(Fate.Taken::new)
-                .orElse(Fate.Routed.by(routers, entryPoint));
+                .<Outcome>map(Outcome.Taken::new)
+                .orElse(Outcome.Routed.by(routers, mode));
     }
 
     /**
      * Returns the catch-all TCP router at an entry point without TLS, if any. Traefik gives it the connections before
      * any HTTP router sees them.
      */
-    private Optional<Router> tcpCatchAll(Entrance entryPoint) {
+    private Optional<Router> tcpCatchAll(EntryPointMode mode) {
         return tcpCatchAlls.stream()
-                .filter(router -> !entryPoint.tls() && entryPoint.has(router))
+                .filter(router -> !mode.tls() && mode.has(router))
                 .findFirst();
     }
 
@@ -225,20 +224,20 @@ final class TraefikRouterMatcher {
      * Looks for a user's router that matches the host by a pattern and leads to Outrider's service. Outrider writes no
      * router of its own for such a host.
      */
-    private Fate byPattern(ServedHostName name) {
+    private Outcome byPattern(ServedHostName name) {
         List<Router> routers = wideOnes(name, Integer.MIN_VALUE)
                 .filter(router -> leadsTo(router, List.of(), name))
                 .toList();
         return entryPoints(routers, name).stream()
-                .<Fate>map(entryPoint -> Fate.Routed.by(routers, entryPoint))
+                .<Outcome>map(mode -> Outcome.Routed.by(routers, mode))
                 .findFirst()
-                .orElse(new Fate.Unknown());
+                .orElse(new Outcome.Unknown());
     }
 
     private Stream<Router> wideOnes(ServedHostName name, int abovePriority) {
         return wide.stream()
                 .filter(entry -> entry.priority > abovePriority)
-                .filter(entry -> switch (entry.rule.answer(name.host(), name.path())) {
+                .filter(entry -> switch (entry.rule.match(name.host(), name.path())) {
                     case YES -> true;
                     case PERHAPS -> passesOn(entry.router);
                     case NO -> false;

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
-import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -39,11 +39,11 @@ final class TraefikRoutingMonitor {
     private final RoutingFaultDelay delay = new RoutingFaultDelay();
     private List<ServedHostName> names = List.of();
     private @Nullable TraefikConfig traefik;
-    private Map<ServedHostName, Fate> fates = Map.of();
+    private Map<ServedHostName, Outcome> outcomes = Map.of();
     private volatile Set<String> routed = Set.of();
     private Map<ServedHostName, RequestPathStepFault> faults = Map.of();
-    private Set<String> toPass = Set.of();
-    private Map<String, Boolean> passed = Map.of();
+    private Set<String> passthroughNames = Set.of();
+    private Map<String, Boolean> passthroughLoaded = Map.of();
     private long readings;
     private Deadline earliestReading = Deadline.now();
     private Deadline latestReading = Deadline.now();
@@ -61,13 +61,13 @@ final class TraefikRoutingMonitor {
      * Returns the host names that Traefik persistently fails to route, each with its fault; none while Traefik's API
      * does not answer. Blocks while it reads the API.
      *
-     * @param passedOn the TLS server names whose connections are to go to other nodes
+     * @param desiredPassthrough the TLS server names whose connections are to go to other nodes
      * @param now Traefik's configuration apart from Outrider's; the same instance while nothing has changed
      * @param file the file that Outrider writes for Traefik
      */
     @SuppressWarnings("ReferenceEquality")
-    Map<ServedHostName, RequestPathStepFault> look(
-            List<ServedHostName> desired, Set<String> passedOn, TraefikConfig now, Path file)
+    Map<ServedHostName, RequestPathStepFault> check(
+            List<ServedHostName> desired, Set<String> desiredPassthrough, TraefikConfig now, Path file)
             throws InterruptedException {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
@@ -76,44 +76,46 @@ final class TraefikRoutingMonitor {
             fileLoaded = Deadline.after(RoutingFaultDelay.LOADING);
             readSinceFileLoaded = false;
         }
-        boolean changed =
-                !passedOn.equals(toPass) || !desired.equals(names) || traefik == null || now.http() != traefik.http();
+        boolean changed = !desiredPassthrough.equals(passthroughNames)
+                || !desired.equals(names)
+                || traefik == null
+                || now.http() != traefik.http();
         boolean due = changed || !readSinceFileLoaded || delay.isAnyPending() || latestReading.hasPassed();
         if (due && earliestReading.hasPassed()) {
-            toPass = passedOn;
+            passthroughNames = desiredPassthrough;
             read(desired, now, file);
         }
         return faults;
     }
 
     private void read(List<ServedHostName> desired, TraefikConfig now, Path file) throws InterruptedException {
-        boolean needless = desired.isEmpty() && toPass.isEmpty();
+        boolean needless = desired.isEmpty() && passthroughNames.isEmpty();
         Optional<LiveRouterQuery.Reading> reading = needless ? Optional.empty() : source.read();
         readings++;
         readSinceFileLoaded = fileLoaded.hasPassed();
-        Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
+        Duration share = reading.map(read -> read.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
         earliestReading = Deadline.after(
                 Collections.max(List.of(MIN_PAUSE, share, rateLimiter.spend(TraefikProbeRateLimiter.Cost.LIGHT))));
         names = desired;
         traefik = reading.isPresent() || needless ? now : null;
-        Map<ServedHostName, Fate> found = new LinkedHashMap<>();
-        reading.map(one -> new TraefikRouterMatcher(one.routers(), now, matched))
-                .ifPresent(table -> desired.forEach(name -> found.put(name, table.fate(name))));
-        fates = found;
+        Map<ServedHostName, Outcome> found = new LinkedHashMap<>();
+        reading.map(read -> new TraefikRouterMatcher(read.routers(), now, matched))
+                .ifPresent(matcher -> desired.forEach(name -> found.put(name, matcher.outcome(name))));
+        outcomes = found;
         routed = found.entrySet().stream()
-                .filter(one -> one.getValue() instanceof Fate.Routed)
-                .map(one -> one.getKey().service())
+                .filter(entry -> entry.getValue() instanceof Outcome.Routed)
+                .map(entry -> entry.getKey().service())
                 .collect(Collectors.toUnmodifiableSet());
-        passed = reading.map(one -> PassthroughRouters.passingOn(one.tcp()))
-                .map(had -> toPass.stream().collect(Collectors.toMap(name -> name, had::contains)))
+        passthroughLoaded = reading.map(read -> PassthroughRouters.passingOn(read.tcp()))
+                .map(had -> passthroughNames.stream().collect(Collectors.toMap(name -> name, had::contains)))
                 .orElse(Map.of());
         judge(now, file);
-        latestReading =
-                Deadline.after(faults.isEmpty() && !passed.containsValue(false) ? MAX_PAUSE : BETWEEN_OLD_FAULTS);
+        latestReading = Deadline.after(
+                faults.isEmpty() && !passthroughLoaded.containsValue(false) ? MAX_PAUSE : BETWEEN_OLD_FAULTS);
     }
 
     private void judge(TraefikConfig now, Path file) {
-        Set<ServedHostName> wrong = delay.faulty(fates, fileChangedAt, monotonicTime());
+        Set<ServedHostName> wrong = delay.faulty(outcomes, fileChangedAt, monotonicTime());
         String text = wrong.isEmpty() ? "" : HostToRegexpRewriter.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
                 file,
@@ -121,9 +123,9 @@ final class TraefikRoutingMonitor {
                 now.unreadableFiles(),
                 rateLimiter.answersLate());
         Map<ServedHostName, RequestPathStepFault> lasting = new LinkedHashMap<>();
-        fates.forEach((name, fate) -> {
+        outcomes.forEach((name, outcome) -> {
             if (wrong.contains(name)) {
-                routingFaults.of(name, fate).ifPresent(fault -> lasting.put(name, fault));
+                routingFaults.of(name, outcome).ifPresent(fault -> lasting.put(name, fault));
             }
         });
         faults = lasting;
@@ -160,19 +162,19 @@ final class TraefikRoutingMonitor {
 
     /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
     Optional<String> secureEntryPoint(ServedHostName name) {
-        return fates.get(name) instanceof Fate.Routed routed
-                        && routed.entryPoint().tls()
-                ? Optional.of(routed.entryPoint().entryPoint())
+        return outcomes.get(name) instanceof Outcome.Routed routed
+                        && routed.mode().tls()
+                ? Optional.of(routed.mode().entryPoint())
                 : Optional.empty();
     }
 
     /** Returns what Traefik did with each name at the last reading. */
-    Map<ServedHostName, Fate> fates() {
-        return fates;
+    Map<ServedHostName, Outcome> outcomes() {
+        return outcomes;
     }
 
     /** Returns whether Traefik had the router of each name that is passed on, at the last reading. */
-    Map<String, Boolean> passed() {
-        return passed;
+    Map<String, Boolean> passthroughLoaded() {
+        return passthroughLoaded;
     }
 }

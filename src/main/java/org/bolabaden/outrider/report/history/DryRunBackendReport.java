@@ -44,7 +44,11 @@ public record DryRunBackendReport(String backend, Optional<String> actions, List
         return observations.stream()
                 .filter(observation -> observation.action().isPresent())
                 .collect(Collectors.groupingBy(
-                        one -> List.of(one.server(), one.action(), one.kind(), one.isForLatency()),
+                        observation -> List.of(
+                                observation.server(),
+                                observation.action(),
+                                observation.kind(),
+                                observation.isForLatency()),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()

@@ -46,7 +46,7 @@ final class DryRunObservationStore {
     void write(Instant now, boolean all) throws IOException {
         List<Observation> unstored = observer.unstored();
         List<Observation> ended = unstored.stream()
-                .takeWhile(one -> one.state() != Progress.ONGOING)
+                .takeWhile(observation -> observation.state() != Progress.ONGOING)
                 .toList();
         List<Observation> ongoing = unstored.subList(ended.size(), unstored.size());
         journal.append(Stream.concat(interrupted.stream(), ended.stream())
@@ -75,9 +75,11 @@ final class DryRunObservationStore {
                         journal.newestFirst("")
                                 .flatMap(line -> JsonRecordCodec.readIfValid(line, Observation.class).stream()))
                 .flatMap(Function.identity())
-                .filter(one -> !one.until().isBefore(since))
-                .forEach(one ->
-                        latest.merge(one.key(), one, (first, next) -> next.state() == Progress.ENDED ? next : first));
+                .filter(observation -> !observation.until().isBefore(since))
+                .forEach(observation -> latest.merge(
+                        observation.key(),
+                        observation,
+                        (first, next) -> next.state() == Progress.ENDED ? next : first));
         return latest.values().stream()
                 .sorted(Comparator.comparing(Observation::began).reversed())
                 .toList();

@@ -78,11 +78,11 @@ final class EventHistory {
 
     /** Appends the events that are not in the journal yet. Only one thread may call this. */
     void write() throws IOException {
-        List<RecordedEvent> news = events.since(written);
-        if (!news.isEmpty()) {
+        List<RecordedEvent> unwritten = events.since(written);
+        if (!unwritten.isEmpty()) {
             var _ = earlier();
-            journal.append(news.stream().map(json::line).toList());
-            written = news.getLast().id();
+            journal.append(unwritten.stream().map(json::line).toList());
+            written = unwritten.getLast().id();
         }
     }
 }

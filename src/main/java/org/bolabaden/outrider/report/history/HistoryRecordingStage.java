@@ -74,7 +74,7 @@ public final class HistoryRecordingStage implements Stage {
     // The last sample, if it had no fault. Only the worker's thread uses this field and the next.
     private Optional<Sample> lastHealthySample = Optional.empty();
     private Optional<Instant> skippedUntil = Optional.empty();
-    private final AtomicInteger quietTurns = new AtomicInteger();
+    private final AtomicInteger quietIterations = new AtomicInteger();
 
     private volatile Map<String, Condition> services = Map.of();
 
@@ -121,17 +121,18 @@ public final class HistoryRecordingStage implements Stage {
         uptimeWritten = clock.instant();
         down = new ConcurrentHashMap<>(written.down());
         open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
-        log.witness(event -> quietTurns.set(0));
+        log.witness(event -> quietIterations.set(0));
         worker = new PeriodicWorker(
                 "history",
                 BETWEEN_WRITES,
                 INTERVAL,
                 Duration.ofSeconds(1),
-                this::turn,
+                this::iterate,
                 bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
     }
 
-    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that manages the
+    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that manages
+    // the
     // proxies.
     @Override
     public void start() {
@@ -139,19 +140,19 @@ public final class HistoryRecordingStage implements Stage {
     }
 
     /** Takes a sample if one is due, and returns the pause until the next iteration. */
-    Duration turn() {
+    Duration iterate() {
         if (!begun) {
             begun = true;
             clearUnfinished();
             // The first sample waits, so that the first health checks run before it.
             return INTERVAL.dividedBy(2);
         }
-        int quiet = quietTurns.incrementAndGet();
+        int quiet = quietIterations.incrementAndGet();
         HistorySamplingPolicy.Step step = lastHealthySample
                 .map(last -> HistorySamplingPolicy.whileHealthy(quiet, last.backends()))
                 .orElse(HistorySamplingPolicy.Step.SAMPLE);
         if (step == HistorySamplingPolicy.Step.SAMPLE) {
-            Sample sample = look();
+            Sample sample = takeSample();
             lastHealthySample = Optional.of(sample)
                     .filter(seen ->
                             seen.overview().causes().stream().allMatch(cause -> cause.condition() == Condition.WELL));
@@ -179,10 +180,10 @@ public final class HistoryRecordingStage implements Stage {
         }
     }
 
-    Sample look() {
+    Sample takeSample() {
         writing.lock();
         try {
-            countSkippedTurns();
+            countSkippedIterations();
             Sample sample = samples.get();
             Instant now = clock.instant();
             take(sample, now);
@@ -203,7 +204,7 @@ public final class HistoryRecordingStage implements Stage {
      * Counts the time in which samples were skipped as healthy, so that a fault which the next sample finds is not
      * dated back into it.
      */
-    private void countSkippedTurns() {
+    private void countSkippedIterations() {
         skippedUntil
                 .filter(until -> !uptimes.isAnotherDay(until))
                 .ifPresent(until -> lastHealthySample.ifPresent(
@@ -215,7 +216,7 @@ public final class HistoryRecordingStage implements Stage {
         services = sample.overview().services();
         down.keySet().retainAll(sample.unproven().keySet());
         sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
-        unwritten.addAll(open.see(sample.overview().causes(), sample.overview().grace(), now));
+        unwritten.addAll(open.see(sample.overview().causes(), sample.overview().suppression(), now));
         unwritten.subList(0, Math.max(0, unwritten.size() - MAX_UNWRITTEN)).clear();
     }
 
@@ -265,14 +266,15 @@ public final class HistoryRecordingStage implements Stage {
             recent = Stream.concat(open.lasting().stream(), unwritten.reversed().stream())
                     .toList();
         }
-        Predicate<Incident> desired = one ->
-                about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
+        Predicate<Incident> matches = incident -> about.isEmpty()
+                || incident.node().equals(about)
+                || incident.services().contains(about.get());
         List<Incident> kept = journal.newestFirst(about.orElse(""))
                 .flatMap(line -> JsonRecordCodec.readIfValid(line, Incident.class).stream())
-                .filter(desired)
+                .filter(matches)
                 .limit(limit)
                 .toList();
-        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(desired), kept.stream())
+        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(matches), kept.stream())
                 .distinct()
                 .limit(limit)
                 .toList());

@@ -28,14 +28,14 @@ final class HistorySamplingPolicy {
     /**
      * Returns what an iteration does if the last sample had no fault.
      *
-     * @param quietTurns the iterations since the last event, this one included
+     * @param quietIterations the iterations since the last event, this one included
      */
-    static Step whileHealthy(int quietTurns, int backends) {
+    static Step whileHealthy(int quietIterations, int backends) {
         int resting = Math.clamp(backends / BACKENDS_PER_RESTING_INTERVAL, RESTING_INTERVALS, MAX_RESTING_INTERVALS);
-        if (quietTurns <= RESTING_INTERVALS || quietTurns % resting == 0) {
+        if (quietIterations <= RESTING_INTERVALS || quietIterations % resting == 0) {
             return Step.SAMPLE;
         }
-        return quietTurns % RESTING_INTERVALS == 0 ? Step.COUNT_TRAFFIC : Step.SKIP;
+        return quietIterations % RESTING_INTERVALS == 0 ? Step.COUNT_TRAFFIC : Step.SKIP;
     }
 
     /** Returns the pause after a sample of so many backends. */

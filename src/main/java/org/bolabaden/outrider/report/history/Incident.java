@@ -81,10 +81,10 @@ public record Incident(
     /** Leaves out the first crashes of each crash loop, which were recorded before they were known to be a loop. */
     static List<Incident> withoutCrashesOfLoops(List<Incident> all) {
         List<Incident> loops = all.stream()
-                .filter(one -> one.kind.equals(CauseKind.CRASH_LOOP.word()))
+                .filter(incident -> incident.kind.equals(CauseKind.CRASH_LOOP.word()))
                 .toList();
         return all.stream()
-                .filter(one -> loops.stream().noneMatch(one::isCrashOf))
+                .filter(incident -> loops.stream().noneMatch(incident::isCrashOf))
                 .toList();
     }
 

@@ -63,7 +63,7 @@ public record ObservationReport(
     }
 
     private static List<Observation> only(Finding kind, List<Observation> all) {
-        return all.stream().filter(one -> one.kind() == kind).toList();
+        return all.stream().filter(observation -> observation.kind() == kind).toList();
     }
 
     private static ObservationGroup group(String title, String action, List<Observation> all, int limit) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 final class OpenIncidents {
     // A shorter fault is no incident: the backends of a dying node fall one after the other, and each is a cause of its
     // own for a moment.
-    static final Duration MIN = Duration.ofSeconds(5);
+    static final Duration MIN_DURATION = Duration.ofSeconds(5);
     // How long after a restart the previous process's incidents stay open without being seen again. It takes up to six
     // requests to learn that a peer still does not answer.
     static final Duration SETTLING = Duration.ofSeconds(20);
@@ -74,7 +74,9 @@ final class OpenIncidents {
                                     false,
                                     before.counts()
                                             || !now.isBefore(before.noticed.plus(
-                                                    grace.covers(cause) ? RedeployAlertSuppression.MAX : MIN))));
+                                                    grace.covers(cause)
+                                                            ? RedeployAlertSuppression.MAX_UPDATE
+                                                            : MIN_DURATION))));
         }
         gone.values().removeIf(entry -> entry.earlier && now.isBefore(started.plus(SETTLING)));
         open.keySet().removeAll(gone.keySet());

@@ -111,8 +111,8 @@ final class UptimeFiles {
             throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer out = new OutputStreamWriter(new GZIPOutputStream(packed), StandardCharsets.UTF_8)) {
-            for (Map.Entry<String, LastDayUptime> one : new TreeMap<>(all).entrySet()) {
-                out.write(one.getKey() + " " + numbers.apply(one.getValue()) + "\n");
+            for (Map.Entry<String, LastDayUptime> entry : new TreeMap<>(all).entrySet()) {
+                out.write(entry.getKey() + " " + numbers.apply(entry.getValue()) + "\n");
             }
         }
         AtomicFile.replace(file, packed.toByteArray());

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public record Alert(AlertType type, String subject, Cause cause, Cause reported, boolean onlyHere) {
     // The backends of a dying node fall one after the other, and a container that is replaced is away for a moment.
-    static final Duration TIMEOUT = Duration.ofSeconds(5);
+    static final Duration MIN_DURATION = Duration.ofSeconds(5);
     private static final Duration FOR_A_RESTART = Duration.ofSeconds(20);
     private static final Duration FOR_AN_ORDER = Duration.ofSeconds(30);
     private static final int MAX_TEXT = 600;
@@ -39,8 +39,8 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
     }
 
     /** Returns this alert as the continuation of one that the receiver was told of. */
-    Alert continuing(Alert told) {
-        return new Alert(type, subject, cause, told.reported, onlyHere);
+    Alert continuing(Alert previous) {
+        return new Alert(type, subject, cause, previous.reported, onlyHere);
     }
 
     /** Returns the level of a cause in messages and metrics: {@code error} if clients fail or a node is down. */
@@ -106,11 +106,11 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
     }
 
     /** Returns how long the overview must have had it before any receiver is told. */
-    Duration timeout() {
+    Duration minDuration() {
         if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
             return FOR_AN_ORDER;
         }
-        return cause.kind() == CauseKind.SIDECAR ? FOR_A_RESTART : TIMEOUT;
+        return cause.kind() == CauseKind.SIDECAR ? FOR_A_RESTART : MIN_DURATION;
     }
 
     String title() {

@@ -33,36 +33,39 @@ final class AlertDebouncer {
      */
     List<DebouncedAlert> lasting(
             FiringAlerts alerts,
-            Predicate<Alert> desired,
+            Predicate<Alert> selected,
             Predicate<FaultDedupKey> told,
             AlertDelay delay,
             Instant now) {
-        seen.values().removeIf(one -> one.isOver(delay, now));
-        seen.replaceAll((_, one) -> one.away(now));
-        alerts.raised().values().stream()
-                .filter(desired)
+        seen.values().removeIf(debounced -> debounced.isOver(delay, now));
+        seen.replaceAll((_, debounced) -> debounced.away(now));
+        alerts.firing().values().stream()
+                .filter(selected)
                 .forEach(alert -> seen.put(
                         alert.key(),
                         seen.getOrDefault(alert.key(), DebouncedAlert.begin(alert, delay, now))
                                 .present(alert, alerts.isCrash(alert), now)));
         // What a new process sees only while the proxies and containers start is no part of a later outage.
         seen.values()
-                .removeIf(one -> one.isOver(delay, now)
-                        || (now.isBefore(settled) && one.awaySince().isPresent()));
-        Predicate<DebouncedAlert> ready = one -> !one.ready(alerts, delay).isAfter(now);
-        Predicate<DebouncedAlert> sent = one -> told.test(one.alert().key());
+                .removeIf(debounced -> debounced.isOver(delay, now)
+                        || (now.isBefore(settled) && debounced.awaySince().isPresent()));
+        Predicate<DebouncedAlert> ready =
+                debounced -> !debounced.ready(alerts, delay).isAfter(now);
+        Predicate<DebouncedAlert> sent =
+                debounced -> told.test(debounced.alert().key());
         // What falls a moment later by the same cause belongs into the same message, unless that has been sent.
         Set<String> causes = present()
                 .filter(ready.and(sent.negate()))
-                .map(one -> one.alert().root())
+                .map(debounced -> debounced.alert().root())
                 .collect(Collectors.toSet());
         return present()
-                .filter(ready.or(sent).or(one -> causes.contains(one.alert().root())))
+                .filter(ready.or(sent)
+                        .or(debounced -> causes.contains(debounced.alert().root())))
                 .toList();
     }
 
     private Stream<DebouncedAlert> present() {
-        return seen.values().stream().filter(one -> one.awaySince().isEmpty());
+        return seen.values().stream().filter(debounced -> debounced.awaySince().isEmpty());
     }
 
     /**
@@ -86,7 +89,7 @@ final class AlertDebouncer {
     /** Takes the causes that the previous process left open. */
     void inherit(List<Cause> open, Instant now) {
         inherited.putAll(
-                new FiringAlerts(new Overview(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).raised());
+                new FiringAlerts(new Overview(Condition.UNKNOWN, "", open, Map.of(), Map.of()), _ -> false).firing());
         settled = now.plus(SETTLING);
     }
 
@@ -105,7 +108,7 @@ final class AlertDebouncer {
     /** Returns when an alert's wait ends next. */
     Optional<Instant> nextReady(FiringAlerts alerts, AlertDelay delay, Instant now) {
         return Stream.of(
-                        present().map(one -> one.ready(alerts, delay)),
+                        present().map(debounced -> debounced.ready(alerts, delay)),
                         endedAt.values().stream().map(at -> at.plus(delay.untilRecovery())),
                         Stream.of(settled))
                 .flatMap(Function.identity())

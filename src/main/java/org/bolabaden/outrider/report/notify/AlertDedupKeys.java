@@ -20,7 +20,7 @@ record AlertDedupKeys(String node) {
     }
 
     /** Two one-off events are the same only if they report the same change. */
-    String ofNews(FaultDedupKey key, FaultNotificationState notification) {
+    String ofEvent(FaultDedupKey key, FaultNotificationState notification) {
         return hash(
                 "news",
                 of(key, notification),

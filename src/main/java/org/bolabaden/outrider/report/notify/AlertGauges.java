@@ -13,20 +13,20 @@ import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
 public final class AlertGauges {
     private AlertGauges() {}
 
-    public static void register(LatestOverview verdict, DynamicLabelMeters meters) {
+    public static void register(LatestOverview latestOverview, DynamicLabelMeters meters) {
         meters.gauges(
                 "outrider.service.down",
                 "1 while 'outrider status' reports the service as down, or the service is flapping.",
-                () -> verdict.get().map(AlertGauges::down).orElse(Map.of()));
+                () -> latestOverview.get().map(AlertGauges::down).orElse(Map.of()));
         meters.gauges(
                 "outrider.causes",
                 "Problems that 'outrider status' lists as faults.",
-                () -> verdict.get().map(AlertGauges::causes).orElse(Map.of()));
+                () -> latestOverview.get().map(AlertGauges::causes).orElse(Map.of()));
     }
 
     private static Map<Tags, Integer> down(Overview overview) {
         FiringAlerts alerts = new FiringAlerts(overview, _ -> false);
-        return alerts.raised().values().stream()
+        return alerts.firing().values().stream()
                 .filter(alert -> alert.type() == AlertType.SITE_DOWN)
                 .collect(Collectors.toMap(alert -> Tags.of("service", alert.subject()), _ -> 1));
     }

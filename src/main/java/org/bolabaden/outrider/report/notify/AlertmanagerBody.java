@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public final class AlertmanagerBody {
     private static final int MAX_LABEL = 600;
-    private static final Duration NEWS = Duration.ofMinutes(5);
+    private static final Duration EVENT_LIFETIME = Duration.ofMinutes(5);
     private static final Duration FOR_GOOD = Duration.ofDays(365);
     // An alert expires after this many missed repeats, as in Prometheus.
     private static final int MISSED_REPEATS = 4;
@@ -46,9 +46,9 @@ public final class AlertmanagerBody {
                             Optional.empty(),
                             1),
                     Event.Level.INFO,
-                    NEWS);
+                    EVENT_LIFETIME);
         }
-        for (NotificationLine line : message.items()) {
+        for (NotificationLine line : message.lines()) {
             switch (line.kind()) {
                 case BAD, STILL ->
                     add(
@@ -57,7 +57,7 @@ public final class AlertmanagerBody {
                             line,
                             line.level(),
                             repeatAfter.isZero() ? FOR_GOOD : repeatAfter.multipliedBy(MISSED_REPEATS));
-                case NEWS -> add(alerts, message, line, line.level(), NEWS);
+                case NEWS -> add(alerts, message, line, line.level(), EVENT_LIFETIME);
                 // Resolve the alert at every severity, because a fault that got worse has fired with each of them.
                 case OVER, FORGOTTEN ->
                     EnumSet.range(Event.Level.INFO, line.level())
@@ -97,7 +97,7 @@ public final class AlertmanagerBody {
                         });
         key.service().ifPresent(service -> labels.put("service", service));
         key.backend().ifPresent(backend -> labels.put("backend", backend));
-        line.alert().ifPresent(alarm -> labels.put("subject", PrintableText.line(alarm.subject(), MAX_LABEL)));
+        line.alert().ifPresent(firing -> labels.put("subject", PrintableText.line(firing.subject(), MAX_LABEL)));
         alert.putObject("annotations")
                 .put(
                         "summary",

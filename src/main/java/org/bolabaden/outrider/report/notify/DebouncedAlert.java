@@ -41,9 +41,9 @@ record DebouncedAlert(Alert alert, Instant since, Optional<Instant> firstCrash, 
     /** Returns when it has lasted long enough. */
     Instant ready(FiringAlerts alerts, AlertDelay delay) {
         if (!delay.isSet()) {
-            return since.plus(alerts.timeout(alert));
+            return since.plus(alerts.minDuration(alert));
         }
-        Instant usual = since.plus(Collections.max(List.of(delay.untilAlert(), alert.timeout())));
+        Instant usual = since.plus(Collections.max(List.of(delay.untilAlert(), alert.minDuration())));
         return firstCrash
                 .filter(_ -> alerts.isCrash(alert))
                 .map(crash -> crash.plus(AlertDelay.AFTER_CRASH))

@@ -40,9 +40,9 @@ public final class DiscordBody {
         List<String> bad = new ArrayList<>();
         List<String> over = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            boolean trouble = !message.test()
-                    && NotificationMessage.isTrouble(shown.get(i).kind());
-            (trouble ? bad : over).add(escaped(lines.get(i)));
+            boolean isBad =
+                    !message.test() && NotificationMessage.isBad(shown.get(i).kind());
+            (isBad ? bad : over).add(escaped(lines.get(i)));
         }
         add(embeds, bad, BAD_ROOM, colour(message));
         add(embeds, over, OVER_ROOM, GREEN);

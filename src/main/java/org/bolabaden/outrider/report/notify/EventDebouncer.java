@@ -27,15 +27,17 @@ final class EventDebouncer {
             "route_contested");
 
     private final Map<FaultDedupKey, FaultNotificationState> waiting = new LinkedHashMap<>();
-    private RedeployAlertSuppression grace = RedeployAlertSuppression.NONE;
+    private RedeployAlertSuppression suppression = RedeployAlertSuppression.NONE;
 
     /** Returns true if the event, which opens a fault, has to wait. */
-    boolean holds(Event event, ReceiverEventFilter rules, Instant at) {
-        boolean ofUpdate = rules.selection().events().isEmpty()
+    boolean holds(Event event, ReceiverEventFilter filter, Instant at) {
+        boolean ofUpdate = filter.selection().events().isEmpty()
                 && OF_AN_UPDATE.contains(event.name())
                 && (isUpdating(event)
-                        || event.service().filter(grace.containers()::contains).isPresent());
-        if (!rules.delay().isSet() && !ofUpdate) {
+                        || event.service()
+                                .filter(suppression.containers()::contains)
+                                .isPresent());
+        if (!filter.delay().isSet() && !ofUpdate) {
             return false;
         }
         waiting.merge(
@@ -47,10 +49,10 @@ final class EventDebouncer {
     void endBy(Event event) {
         if (endsACopy(event)) {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
-        } else if (FaultDedupKey.role(event) == AlertTransition.FORGETS) {
+        } else if (FaultDedupKey.transition(event) == AlertTransition.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (FaultDedupKey.role(event) == AlertTransition.CLOSES
-                || FaultDedupKey.role(event) == AlertTransition.CLOSES_WITH_NEWS) {
+        } else if (FaultDedupKey.transition(event) == AlertTransition.CLOSES
+                || FaultDedupKey.transition(event) == AlertTransition.CLOSES_WITH_NEWS) {
             waiting.remove(FaultDedupKey.of(event));
         }
     }
@@ -65,7 +67,7 @@ final class EventDebouncer {
 
     /** Takes the present overview's grace, and returns the faults that have lasted long enough. */
     List<FaultNotificationState> lasting(RedeployAlertSuppression present, AlertDelay delay, Instant now) {
-        grace = present;
+        suppression = present;
         List<FaultNotificationState> due = waiting.values().stream()
                 .filter(notification -> !ready(notification, delay).isAfter(now)
                         || notification.since().isAfter(now))
@@ -80,11 +82,11 @@ final class EventDebouncer {
         }
         return notification
                 .since()
-                .plus(isUpdating(notification.event()) ? RedeployAlertSuppression.MAX : Alert.TIMEOUT);
+                .plus(isUpdating(notification.event()) ? RedeployAlertSuppression.MAX_UPDATE : Alert.MIN_DURATION);
     }
 
     private boolean isUpdating(Event event) {
-        return event.service().filter(grace.updating()::contains).isPresent();
+        return event.service().filter(suppression.updating()::contains).isPresent();
     }
 
     /** Returns when each wait ends. */

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.Event;
 record FaultDedupKey(String kind, Optional<String> service, Optional<String> backend) {
     static FaultDedupKey of(Event event) {
         return NotifiableFaultKind.of(event)
-                .map(family -> family.subject(event))
+                .map(kind -> kind.key(event))
                 .orElseGet(() -> new FaultDedupKey(event.name(), event.service(), event.backend()));
     }
 
@@ -25,8 +25,8 @@ record FaultDedupKey(String kind, Optional<String> service, Optional<String> bac
         return new FaultDedupKey(AlertType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
     }
 
-    static AlertTransition role(Event event) {
-        return NotifiableFaultKind.of(event).map(family -> family.role(event)).orElse(AlertTransition.NEWS);
+    static AlertTransition transition(Event event) {
+        return NotifiableFaultKind.of(event).map(kind -> kind.transition(event)).orElse(AlertTransition.NEWS);
     }
 
     /**
@@ -39,7 +39,7 @@ record FaultDedupKey(String kind, Optional<String> service, Optional<String> bac
                 || isOf(NotifiableFaultKind.RECEIVER);
     }
 
-    boolean isOf(NotifiableFaultKind family) {
-        return kind.equals(family.name());
+    boolean isOf(NotifiableFaultKind faultKind) {
+        return kind.equals(faultKind.name());
     }
 }

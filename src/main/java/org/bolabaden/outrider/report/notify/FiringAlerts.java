@@ -28,7 +28,7 @@ public final class FiringAlerts {
     private final Overview overview;
     private final Predicate<String> muted;
     private final Set<String> crashed;
-    private final Map<FaultDedupKey, Alert> raised = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Alert> firing = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
     private final Set<String> causes = new HashSet<>();
@@ -72,7 +72,7 @@ public final class FiringAlerts {
         bad.stream()
                 .sorted(Comparator.comparing(cause -> cause.kind() != CauseKind.PROXY))
                 .forEach(this::raiseOwn);
-        raised.values().removeIf(alert -> alert.service().filter(muted).isPresent());
+        firing.values().removeIf(alert -> alert.service().filter(muted).isPresent());
     }
 
     private static Cause unexplained(String service) {
@@ -105,7 +105,7 @@ public final class FiringAlerts {
     }
 
     private void raise(Alert alert) {
-        raised.putIfAbsent(alert.key(), alert);
+        firing.putIfAbsent(alert.key(), alert);
     }
 
     /** Returns the alerts for a receiver with a delay, to which a site that is updating is down like any other. */
@@ -132,17 +132,17 @@ public final class FiringAlerts {
         return overview.services().get(service) == Condition.PLANNED;
     }
 
-    RedeployAlertSuppression grace() {
-        return overview.grace();
+    RedeployAlertSuppression suppression() {
+        return overview.suppression();
     }
 
     /** Returns how long the overview must have had the alert before a receiver without a delay is told. */
-    Duration timeout(Alert alert) {
-        return grace().covers(alert.cause()) ? RedeployAlertSuppression.MAX : alert.timeout();
+    Duration minDuration(Alert alert) {
+        return suppression().covers(alert.cause()) ? RedeployAlertSuppression.MAX_UPDATE : alert.minDuration();
     }
 
-    Map<FaultDedupKey, Alert> raised() {
-        return Collections.unmodifiableMap(raised);
+    Map<FaultDedupKey, Alert> firing() {
+        return Collections.unmodifiableMap(firing);
     }
 
     /**

@@ -39,41 +39,41 @@ final class FleetNotificationDeduplicator {
     // The nodes see one event within this time. Later it is another one.
     private static final Duration SAME_EVENT = Duration.ofSeconds(30);
     // The containers of a host that is back need a while to start.
-    private static final Duration FOR_THE_REST = RedeployAlertSuppression.MAX;
+    private static final Duration FOR_THE_REST = RedeployAlertSuppression.MAX_UPDATE;
 
-    private final AlertDedupKeys names;
+    private final AlertDedupKeys keys;
     private final Map<FaultDedupKey, Delivered> known = new LinkedHashMap<>();
     private final Map<Delivered, Instant> clearedUntil = new LinkedHashMap<>();
-    private Map<String, List<Delivered>> heard = Map.of();
+    private Map<String, List<Delivered>> ofPeers = Map.of();
 
     FleetNotificationDeduplicator(String node) {
-        names = new AlertDedupKeys(node);
+        keys = new AlertDedupKeys(node);
     }
 
     /** Takes the present reports of the peers that answer. */
-    void hear(Collection<AlertDeliveryReport> peers, Instant now) {
+    void takeReports(Collection<AlertDeliveryReport> peers, Instant now) {
         clearedUntil.values().removeIf(until -> until.isBefore(now) || until.isAfter(now.plus(CLEARED_KEPT)));
-        heard = peers.stream()
+        ofPeers = peers.stream()
                 .flatMap(peer -> peer.delivered().stream())
-                .collect(Collectors.groupingBy(Delivered::problem));
+                .collect(Collectors.groupingBy(Delivered::fault));
     }
 
     /** Returns the notification with what the peers have delivered of it, or empty if nothing of it is left to tell. */
     Optional<FaultNotificationState> compared(FaultDedupKey key, FaultNotificationState notification, Instant now) {
-        if (heard.isEmpty()) {
+        if (ofPeers.isEmpty()) {
             return Optional.of(notification);
         }
         Delivered own = known.get(key);
         if (own != null && isCleared(own)) {
             clear(key, now);
-            return notification.isOver() ? Optional.empty() : Optional.of(notification.untold());
+            return notification.isOver() ? Optional.empty() : Optional.of(notification.unnotified());
         }
-        String problem = own == null ? names.of(key, notification) : own.problem();
-        Optional<Delivered> theirs = uncleared(problem).reduce(FleetNotificationDeduplicator::merged);
+        String fault = own == null ? keys.of(key, notification) : own.fault();
+        Optional<Delivered> theirs = uncleared(fault).reduce(FleetNotificationDeduplicator::merged);
         if (theirs.isPresent()) {
             return Optional.of(adopt(key, notification, theirs.get(), now));
         }
-        boolean clearedDuringRestart = own == null && notification.isOver() && heard.containsKey(problem);
+        boolean clearedDuringRestart = own == null && notification.isOver() && ofPeers.containsKey(fault);
         return clearedDuringRestart ? Optional.empty() : Optional.of(notification);
     }
 
@@ -85,61 +85,63 @@ final class FleetNotificationDeduplicator {
         Delivered own = known.get(key);
         known.merge(key, theirs, FleetNotificationDeduplicator::merged);
         return own == null || notification.worse() || theirs.messages() > own.messages()
-                ? notification.toldAt(now)
+                ? notification.notified(now)
                 : notification;
     }
 
     /** Nodes that each sent in doubt agree on the smaller incident, so that one recovery ends it. */
-    private static Delivered merged(Delivered one, Delivered other) {
+    private static Delivered merged(Delivered first, Delivered other) {
         return new Delivered(
-                one.problem(),
-                Collections.min(List.of(one.incident(), other.incident())),
+                first.fault(),
+                Collections.min(List.of(first.incident(), other.incident())),
                 Phase.OPEN,
-                Collections.max(List.of(one.level(), other.level())),
-                Math.max(one.messages(), other.messages()));
+                Collections.max(List.of(first.level(), other.level())),
+                Math.max(first.messages(), other.messages()));
     }
 
-    private Stream<Delivered> heardOf(String problem) {
-        return heard.getOrDefault(problem, List.of()).stream();
+    private Stream<Delivered> ofPeers(String fault) {
+        return ofPeers.getOrDefault(fault, List.of()).stream();
     }
 
-    private Stream<Delivered> uncleared(String problem) {
-        return heardOf(problem).filter(one -> !isCleared(one));
+    private Stream<Delivered> uncleared(String fault) {
+        return ofPeers(fault).filter(delivered -> !isCleared(delivered));
     }
 
-    private boolean isCleared(Delivered one) {
-        return clearedUntil.containsKey(cleared(one.problem(), one.incident()))
-                || heardOf(one.problem())
+    private boolean isCleared(Delivered delivered) {
+        return clearedUntil.containsKey(cleared(delivered.fault(), delivered.incident()))
+                || ofPeers(delivered.fault())
                         .anyMatch(other -> other.phase() == Phase.CLEARED
-                                && other.incident().equals(one.incident()));
+                                && other.incident().equals(delivered.incident()));
     }
 
-    private static Delivered cleared(String problem, String incident) {
-        return new Delivered(problem, incident, Phase.CLEARED, Event.Level.INFO, 1);
+    private static Delivered cleared(String fault, String incident) {
+        return new Delivered(fault, incident, Phase.CLEARED, Event.Level.INFO, 1);
     }
 
     /**
      * Returns true if a peer has delivered this one-off event. An unclean stop is known if a peer has reported this
      * node as down.
      */
-    boolean hasNews(FaultDedupKey key, FaultNotificationState notification) {
+    boolean hasEvent(FaultDedupKey key, FaultNotificationState notification) {
         return key.kind().equals(AlertType.UNCLEAN_STOP.word())
-                ? uncleared(names.ofOwnOutage()).findAny().isPresent()
-                : heard.containsKey(names.ofNews(key, notification));
+                ? uncleared(keys.ofOwnOutage()).findAny().isPresent()
+                : ofPeers.containsKey(keys.ofEvent(key, notification));
     }
 
     /** Returns the faults that are over here, and whose recovery has to wait. */
-    Set<FaultDedupKey> unfinished(Map<FaultDedupKey, FaultNotificationState> notices, AlertDelay delay, Instant now) {
+    Set<FaultDedupKey> unfinished(
+            Map<FaultDedupKey, FaultNotificationState> notifications, AlertDelay delay, Instant now) {
         Set<String> incidents = Stream.concat(
-                        report(notices, now).stream(), heard.keySet().stream().flatMap(this::uncleared))
-                .filter(one -> one.phase() == Phase.OPEN)
+                        report(notifications, now).stream(),
+                        ofPeers.keySet().stream().flatMap(this::uncleared))
+                .filter(delivered -> delivered.phase() == Phase.OPEN)
                 .map(Delivered::incident)
                 .collect(Collectors.toSet());
         Set<FaultDedupKey> waiting = new HashSet<>();
-        notices.forEach((key, notification) -> notification.end().ifPresent(end -> {
+        notifications.forEach((key, notification) -> notification.end().ifPresent(end -> {
             Delivered own = known.get(key);
             if (own != null
-                    && (uncleared(own.problem()).anyMatch(one -> one.phase() == Phase.OPEN)
+                    && (uncleared(own.fault()).anyMatch(delivered -> delivered.phase() == Phase.OPEN)
                             || (incidents.contains(own.incident())
                                     && isWithin(FOR_THE_REST.plus(delay.untilRecovery()), end.at(), now)))) {
                 waiting.add(key);
@@ -160,37 +162,37 @@ final class FleetNotificationDeduplicator {
                 key,
                 before == null
                         ? new Delivered(
-                                names.of(key, notification),
-                                names.ofIncident(key, notification, now),
+                                keys.of(key, notification),
+                                keys.ofIncident(key, notification, now),
                                 Phase.OPEN,
                                 level,
                                 1)
-                        : new Delivered(before.problem(), before.incident(), Phase.OPEN, level, before.messages() + 1));
+                        : new Delivered(before.fault(), before.incident(), Phase.OPEN, level, before.messages() + 1));
         if (notification.isOver()) {
             clear(key, now);
         }
     }
 
-    void sentNews(FaultDedupKey key, FaultNotificationState notification, Instant now) {
-        clearedUntil.put(cleared(names.ofNews(key, notification), ""), now.plus(SAME_EVENT));
+    void sentEvent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
+        clearedUntil.put(cleared(keys.ofEvent(key, notification), ""), now.plus(SAME_EVENT));
     }
 
     private void clear(FaultDedupKey key, Instant now) {
         Optional.ofNullable(known.remove(key))
-                .ifPresent(own -> clearedUntil.put(cleared(own.problem(), own.incident()), now.plus(CLEARED_KEPT)));
+                .ifPresent(own -> clearedUntil.put(cleared(own.fault(), own.incident()), now.plus(CLEARED_KEPT)));
     }
 
     /** Returns what the peers are told. */
-    List<Delivered> report(Map<FaultDedupKey, FaultNotificationState> notices, Instant now) {
+    List<Delivered> report(Map<FaultDedupKey, FaultNotificationState> notifications, Instant now) {
         List<Delivered> all = new ArrayList<>();
-        notices.forEach((key, notification) -> {
+        notifications.forEach((key, notification) -> {
             Delivered own = known.get(key);
             if (own != null && !couldHideAnOutage(notification, now)) {
                 all.add(own.in(notification.isOver() ? Phase.ENDED : Phase.OPEN));
             }
         });
         return Stream.concat(all.stream(), clearedUntil.keySet().stream())
-                .limit(AlertDeliveryReport.MAX_PROBLEMS)
+                .limit(AlertDeliveryReport.MAX_FAULTS)
                 .toList();
     }
 
@@ -200,7 +202,7 @@ final class FleetNotificationDeduplicator {
     private boolean couldHideAnOutage(FaultNotificationState notification, Instant now) {
         return notification
                         .alert()
-                        .filter(alert -> alert.isSiteBehindProxyOf(names.node()))
+                        .filter(alert -> alert.isSiteBehindProxyOf(keys.node()))
                         .isPresent()
                 && !isWithin(SAME_EVENT, notification.since(), now);
     }

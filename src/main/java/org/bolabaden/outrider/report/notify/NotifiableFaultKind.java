@@ -116,9 +116,9 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
 
     private static Map<String, NotifiableFaultKind> byEvent() {
         Map<String, NotifiableFaultKind> map = new HashMap<>();
-        ALL.forEach(family -> {
-            family.opens.forEach(event -> map.put(event, family));
-            family.closes.forEach(event -> map.put(event, family));
+        ALL.forEach(kind -> {
+            kind.opens.forEach(event -> map.put(event, kind));
+            kind.closes.forEach(event -> map.put(event, kind));
         });
         return Map.copyOf(map);
     }
@@ -129,7 +129,7 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
     }
 
     /** Returns whether an event of this kind opens or closes its fault. */
-    AlertTransition role(Event event) {
+    AlertTransition transition(Event event) {
         boolean releasedDown = event.name().equals(RELEASED) && !event.to().equals(Optional.of("up"));
         if (releasedDown || opens.contains(event.name())) {
             return AlertTransition.OPENS;
@@ -141,7 +141,7 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
     }
 
     /** Returns the key of the fault that an event of this kind concerns. */
-    FaultDedupKey subject(Event event) {
+    FaultDedupKey key(Event event) {
         return switch (scope) {
             case NODE -> new FaultDedupKey(name, Optional.empty(), Optional.empty());
             case SERVICE -> new FaultDedupKey(name, event.service(), Optional.empty());

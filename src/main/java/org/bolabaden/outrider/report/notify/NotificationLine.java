@@ -45,7 +45,7 @@ public record NotificationLine(
     }
 
     boolean is(AlertType type) {
-        return alert.filter(one -> one.type() == type).isPresent();
+        return alert.filter(alert -> alert.type() == type).isPresent();
     }
 
     /** The kinds of line, in the order in which a message lists them. */

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.Event;
  *
  * @param node the node whose sidecar sends it
  * @param at when it is sent
- * @param items the lines of the message, the worst first
+ * @param lines the lines of the message, the worst first
  * @param open how many faults, reported earlier or in this message, are not over
  * @param missed how many events were dropped because too many came at once
  * @param heldBack how long the message was delayed by the rate limit or an unreachable receiver; empty if it was not
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.Event;
 public record NotificationMessage(
         String node,
         Instant at,
-        List<NotificationLine> items,
+        List<NotificationLine> lines,
         int open,
         long missed,
         Optional<Duration> heldBack,
@@ -34,7 +34,7 @@ public record NotificationMessage(
             .thenComparing(line -> line.backend().orElse(""));
 
     public NotificationMessage {
-        items = items.stream().sorted(ORDER).toList();
+        lines = lines.stream().sorted(ORDER).toList();
     }
 
     /** Returns a test message, which has no items. */
@@ -44,14 +44,14 @@ public record NotificationMessage(
 
     /** Returns the notification's severity: the highest among its open faults and one-off events, or else info. */
     public Event.Level level() {
-        return items.stream()
-                .filter(line -> isTrouble(line.kind()))
+        return lines.stream()
+                .filter(line -> isBad(line.kind()))
                 .map(NotificationLine::level)
                 .max(Comparator.naturalOrder())
                 .orElse(Event.Level.INFO);
     }
 
-    static boolean isTrouble(NotificationLine.Kind kind) {
+    static boolean isBad(NotificationLine.Kind kind) {
         return switch (kind) {
             case BAD, NEWS, STILL -> true;
             case OVER, FORGOTTEN, BRIEF -> false;

@@ -24,16 +24,16 @@ final class NotificationTextFormatter {
         if (message.test()) {
             return message.node() + ": test message";
         }
-        List<NotificationLine> items = message.items();
-        if (items.isEmpty()) {
+        List<NotificationLine> lines = message.lines();
+        if (lines.isEmpty()) {
             return message.node() + ": the alert queue overflowed";
         }
-        NotificationLine first = items.stream()
+        NotificationLine first = lines.stream()
                 .filter(line -> line.level() != Event.Level.INFO)
                 .findFirst()
-                .orElse(items.getFirst());
+                .orElse(lines.getFirst());
         List<NotificationLine> leading =
-                items.stream().filter(line -> line.kind() == first.kind()).toList();
+                lines.stream().filter(line -> line.kind() == first.kind()).toList();
         return message.node() + ": " + outages(leading).orElseGet(() -> others(leading));
     }
 
@@ -41,16 +41,16 @@ final class NotificationTextFormatter {
      * Names the root cause and then the sites that are down or back; empty if the items, which are of one kind, have no
      * outage.
      */
-    private static Optional<String> outages(List<NotificationLine> items) {
+    private static Optional<String> outages(List<NotificationLine> lines) {
         return Stream.of(
-                        items.stream().filter(line -> line.is(AlertType.NODE_DOWN)),
-                        items.stream()
-                                .filter(line -> NotificationMessage.isTrouble(line.kind())
+                        lines.stream().filter(line -> line.is(AlertType.NODE_DOWN)),
+                        lines.stream()
+                                .filter(line -> NotificationMessage.isBad(line.kind())
                                         && line.alert()
                                                 .filter(Alert::isRootFault)
                                                 .isPresent())
                                 .limit(1),
-                        items.stream().filter(line -> line.is(AlertType.SITE_DOWN)))
+                        lines.stream().filter(line -> line.is(AlertType.SITE_DOWN)))
                 .map(Stream::toList)
                 .filter(alike -> !alike.isEmpty())
                 .map(NotificationTextFormatter::sentence)
@@ -58,9 +58,9 @@ final class NotificationTextFormatter {
     }
 
     /** Says the first item, and names the services of the others. */
-    private static String others(List<NotificationLine> items) {
-        NotificationLine first = items.getFirst();
-        List<String> services = items.stream()
+    private static String others(List<NotificationLine> lines) {
+        NotificationLine first = lines.getFirst();
+        List<String> services = lines.stream()
                 .filter(line -> !line.service().equals(first.service()))
                 .flatMap(line -> line.service().stream())
                 .distinct()
@@ -105,15 +105,15 @@ final class NotificationTextFormatter {
      * service or backend.
      */
     static List<NotificationLine> shown(NotificationMessage message) {
-        Set<Concern> said = message.items().stream()
+        Set<Concern> covered = message.lines().stream()
                 .filter(line -> line.is(AlertType.SITE_DOWN)
                         || (line.is(AlertType.FAULT) && line.backend().isPresent()))
                 .map(line -> new Concern(line.kind(), line.service(), line.backend()))
                 .collect(Collectors.toSet());
-        return message.items().stream()
+        return message.lines().stream()
                 .filter(line -> line.alert().isPresent()
-                        || !(said.contains(new Concern(line.kind(), line.service(), line.backend()))
-                                || said.contains(new Concern(line.kind(), line.service(), Optional.empty()))))
+                        || !(covered.contains(new Concern(line.kind(), line.service(), line.backend()))
+                                || covered.contains(new Concern(line.kind(), line.service(), Optional.empty()))))
                 .toList();
     }
 
@@ -126,7 +126,7 @@ final class NotificationTextFormatter {
         }
         List<NotificationLine> shown = shown(message);
         Set<String> roots = shown.stream()
-                .filter(line -> NotificationMessage.isTrouble(line.kind()) && !line.is(AlertType.SITE_DOWN))
+                .filter(line -> NotificationMessage.isBad(line.kind()) && !line.is(AlertType.SITE_DOWN))
                 .flatMap(line -> line.alert().stream())
                 .map(alert -> alert.cause().key())
                 .collect(Collectors.toSet());
@@ -142,12 +142,12 @@ final class NotificationTextFormatter {
     /** Returns the additional remarks: other open faults, a delay, and dropped events. */
     static List<String> remarks(NotificationMessage message) {
         List<String> remarks = new ArrayList<>();
-        long said = message.items().stream()
+        long listed = message.lines().stream()
                 .filter(line -> line.kind() == NotificationLine.Kind.BAD || line.kind() == NotificationLine.Kind.STILL)
                 .count();
-        if (message.open() > said) {
-            remarks.add(message.open() - said + " more from earlier alerts "
-                    + (message.open() - said == 1 ? "is" : "are") + " still unresolved");
+        if (message.open() > listed) {
+            remarks.add(message.open() - listed + " more from earlier alerts "
+                    + (message.open() - listed == 1 ? "is" : "are") + " still unresolved");
         }
         message.heldBack()
                 .ifPresent(late -> remarks.add("delayed for " + duration(late)
@@ -167,7 +167,7 @@ final class NotificationTextFormatter {
             return symbol(line) + " " + sentence(List.of(line));
         }
         String remedy = line.alert()
-                .filter(alert -> NotificationMessage.isTrouble(line.kind())
+                .filter(alert -> NotificationMessage.isBad(line.kind())
                         && alert.service().equals(alert.cause().about().service()))
                 .map(Alert::remedy)
                 .orElse("");
@@ -194,7 +194,7 @@ final class NotificationTextFormatter {
     private static String summary(NotificationLine line) {
         String what = line.event().replace('_', ' ');
         String lasted = line.lasted().map(NotificationTextFormatter::duration).orElse("");
-        String said =
+        String text =
                 switch (line.kind()) {
                     case BAD, NEWS -> what;
                     case STILL -> "still " + what;
@@ -202,7 +202,7 @@ final class NotificationTextFormatter {
                     case FORGOTTEN -> what + " alert closed without recovery after " + lasted;
                     case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
                 };
-        return line.times() > 1 ? said + " (" + line.times() + " times)" : said;
+        return line.times() > 1 ? text + " (" + line.times() + " times)" : text;
     }
 
     private static String reason(NotificationLine line) {

@@ -40,51 +40,51 @@ import org.bolabaden.outrider.support.observe.Event;
 public final class NotificationTracker {
     // Faults beyond this limit are only counted. A mass failure of 1,000 backends fits, and gives one
     // message of counts and some names.
-    private static final int MAX_PROBLEMS = 10_000;
+    private static final int MAX_FAULTS = 10_000;
     // What a node logs of itself while its owner reboots it.
     private static final Set<String> OF_A_REBOOT =
             Set.of("traefik_down", "haproxy_down", "isolated", AlertType.UNCLEAN_STOP.word());
 
     private final String node;
-    private final Map<FaultDedupKey, FaultNotificationState> notices = new LinkedHashMap<>();
-    private final PendingOneOffNotifications past = new PendingOneOffNotifications();
-    private final AlertDebouncer waiting = new AlertDebouncer();
-    private final EventDebouncer waitingEvents = new EventDebouncer();
-    private FleetNotificationDeduplicator deliveries;
+    private final Map<FaultDedupKey, FaultNotificationState> notifications = new LinkedHashMap<>();
+    private final PendingOneOffNotifications oneOffs = new PendingOneOffNotifications();
+    private final AlertDebouncer alertDebouncer = new AlertDebouncer();
+    private final EventDebouncer eventDebouncer = new EventDebouncer();
+    private FleetNotificationDeduplicator deduplicator;
     private Set<FaultDedupKey> unfinished = Set.of();
-    private ReceiverEventFilter rules;
-    private NotificationRateLimit allowance;
+    private ReceiverEventFilter filter;
+    private NotificationRateLimit rateLimit;
     private Optional<Instant> waitingSince = Optional.empty();
 
     /** Creates the tracker for a receiver that has been told nothing yet. */
-    public NotificationTracker(String node, ReceiverEventFilter rules, Instant now) {
+    public NotificationTracker(String node, ReceiverEventFilter filter, Instant now) {
         this.node = node;
-        this.rules = rules;
-        this.deliveries = new FleetNotificationDeduplicator(node);
-        this.allowance = NotificationRateLimit.full(rules.pace().maxPerHour(), now);
+        this.filter = filter;
+        this.deduplicator = new FleetNotificationDeduplicator(node);
+        this.rateLimit = NotificationRateLimit.full(filter.pace().maxPerHour(), now);
     }
 
     /** Applies changed rules for the receiver. What it has been told is still remembered. */
     public void follow(ReceiverEventFilter changed) {
-        rules = changed;
+        filter = changed;
     }
 
     /** Records an event, if it concerns the receiver. */
-    public void heard(Event event, Instant at) {
-        if (!rules.concerns(event)) {
+    public void onEvent(Event event, Instant at) {
+        if (!filter.concerns(event)) {
             return;
         }
-        waitingEvents.endBy(event);
-        switch (FaultDedupKey.role(event)) {
+        eventDebouncer.endBy(event);
+        switch (FaultDedupKey.transition(event)) {
             case OPENS -> {
-                if (notices.containsKey(FaultDedupKey.of(event)) || !waitingEvents.holds(event, rules, at)) {
+                if (notifications.containsKey(FaultDedupKey.of(event)) || !eventDebouncer.holds(event, filter, at)) {
                     opens(event, at);
                 }
             }
             case CLOSES -> closes(FaultDedupKey.of(event), at, event.reason());
             case CLOSES_WITH_NEWS, NEWS -> {
-                if (!closes(FaultDedupKey.of(event), at, event.reason()) && rules.isTold(event)) {
-                    past.addNews(event, at);
+                if (!closes(FaultDedupKey.of(event), at, event.reason()) && filter.selects(event)) {
+                    oneOffs.addEvent(event, at);
                 }
             }
             case FORGETS -> forgets(event, at);
@@ -97,54 +97,56 @@ public final class NotificationTracker {
      *
      * @return when to do so again even if the overview has not changed
      */
-    public Optional<Instant> judged(FiringAlerts verdict, Instant now) {
-        AlertDelay delay = rules.delay();
-        FiringAlerts alerts = delay.isSet() ? verdict.withUpdates() : verdict;
-        waiting.lasting(
+    public Optional<Instant> onAlerts(FiringAlerts firing, Instant now) {
+        AlertDelay delay = filter.delay();
+        FiringAlerts alerts = delay.isSet() ? firing.withUpdates() : firing;
+        alertDebouncer
+                .lasting(
                         alerts,
-                        alert -> !rules.isOwnFailure(alert) && !isKnownSymptom(alert),
-                        this::wasTold,
+                        alert -> !filter.isOwnFailure(alert) && !isKnownSymptom(alert),
+                        this::wasNotified,
                         delay,
                         now)
                 .forEach(seen -> raise(seen, now));
-        waitingEvents.lasting(alerts.grace(), delay, now).stream()
+        eventDebouncer.lasting(alerts.suppression(), delay, now).stream()
                 .filter(notification ->
                         notification.event().service().filter(alerts::isPlanned).isEmpty())
                 .forEach(notification -> opens(notification.event(), notification.since()));
-        if (alerts.isDrained(node) && rules.selection().events().isEmpty()) {
-            dropUntold(notification -> OF_A_REBOOT.contains(notification.event().name()));
+        if (alerts.isDrained(node) && filter.selection().events().isEmpty()) {
+            dropUnnotified(
+                    notification -> OF_A_REBOOT.contains(notification.event().name()));
         }
-        waiting.notFoundAgain(this::wasTold, now).stream()
-                .filter(alert -> rules.isTold(alert.asEvent()) && !rules.isOwnFailure(alert))
-                .forEach(alert -> notices.put(
+        alertDebouncer.notFoundAgain(this::wasNotified, now).stream()
+                .filter(alert -> filter.selects(alert.asEvent()) && !filter.isOwnFailure(alert))
+                .forEach(alert -> notifications.put(
                         alert.key(),
                         FaultNotificationState.open(
                                         alert.asEvent(), alert.cause().since())
                                 .of(alert)
-                                .toldAt(now)));
+                                .notified(now)));
         followEnds(alerts, now);
         waitFrom(now);
-        return Stream.concat(waiting.nextReady(alerts, delay, now).stream(), waitingEvents.ends(delay))
+        return Stream.concat(alertDebouncer.nextReady(alerts, delay, now).stream(), eventDebouncer.ends(delay))
                 .min(Instant::compareTo);
     }
 
     private void followEnds(FiringAlerts alerts, Instant now) {
         Map<FaultDedupKey, FaultNotificationState.End> shown = new HashMap<>();
-        notices.forEach((key, notification) -> notification
+        notifications.forEach((key, notification) -> notification
                 .alert()
-                .filter(_ -> !alerts.raised().containsKey(key))
+                .filter(_ -> !alerts.firing().containsKey(key))
                 .flatMap(alert -> alerts.endOf(alert, now))
                 .ifPresent(end -> shown.put(key, end)));
-        Map<FaultDedupKey, FaultNotificationState.End> held = waiting.lastingEnds(shown, rules.delay(), now);
-        for (FaultNotificationState notification : List.copyOf(notices.values())) {
+        Map<FaultDedupKey, FaultNotificationState.End> held = alertDebouncer.lastingEnds(shown, filter.delay(), now);
+        for (FaultNotificationState notification : List.copyOf(notifications.values())) {
             notification.alert().ifPresent(alert -> {
                 Optional<FaultNotificationState.End> end = Optional.ofNullable(held.get(alert.key()));
                 boolean goesOn =
-                        rules.delay().isSet() ? end.isEmpty() : alerts.raised().containsKey(alert.key());
+                        filter.delay().isSet() ? end.isEmpty() : alerts.firing().containsKey(alert.key());
                 if (!goesOn) {
                     ends(alert, notification, end);
                 } else if (notification.isOver()) {
-                    notices.put(alert.key(), notification.goesOn(notification.event()));
+                    notifications.put(alert.key(), notification.goesOn(notification.event()));
                 }
             });
         }
@@ -152,52 +154,56 @@ public final class NotificationTracker {
 
     /** The message that this node's proxy is down has said that its clients get nothing. */
     private boolean isKnownSymptom(Alert alert) {
-        return rules.skipsSymptoms() && alert.isSiteBehindProxyOf(node) && wasTold(FaultDedupKey.ofNodeOutage(node));
+        return filter.skipsSymptoms()
+                && alert.isSiteBehindProxyOf(node)
+                && wasNotified(FaultDedupKey.ofNodeOutage(node));
     }
 
-    private boolean wasTold(FaultDedupKey key) {
-        FaultNotificationState notification = notices.get(key);
-        return notification != null && notification.told().isPresent();
+    private boolean wasNotified(FaultDedupKey key) {
+        FaultNotificationState notification = notifications.get(key);
+        return notification != null && notification.notifiedAt().isPresent();
     }
 
-    private void dropUntold(Predicate<FaultNotificationState> needless) {
-        notices.values().removeIf(notification -> notification.told().isEmpty() && needless.test(notification));
-        past.drop((_, notification) -> needless.test(notification));
+    private void dropUnnotified(Predicate<FaultNotificationState> needless) {
+        notifications
+                .values()
+                .removeIf(notification -> notification.notifiedAt().isEmpty() && needless.test(notification));
+        oneOffs.drop((_, notification) -> needless.test(notification));
     }
 
     /** Compares the faults with what the peers that answer say about the same receiver. Call it before {@link #due}. */
     public void compare(Collection<AlertDeliveryReport> peers, Instant now) {
-        deliveries.hear(peers, now);
-        Map.copyOf(notices)
-                .forEach((key, notification) -> deliveries
+        deduplicator.takeReports(peers, now);
+        Map.copyOf(notifications)
+                .forEach((key, notification) -> deduplicator
                         .compared(key, notification, now)
-                        .ifPresentOrElse(next -> notices.put(key, next), () -> notices.remove(key)));
-        past.drop(deliveries::hasNews);
-        dropUntold(notification ->
+                        .ifPresentOrElse(next -> notifications.put(key, next), () -> notifications.remove(key)));
+        oneOffs.drop(deduplicator::hasEvent);
+        dropUnnotified(notification ->
                 notification.alert().filter(this::isKnownSymptom).isPresent());
-        unfinished = rules.readByPeople() ? deliveries.unfinished(notices, rules.delay(), now) : Set.of();
+        unfinished = filter.readByPeople() ? deduplicator.unfinished(notifications, filter.delay(), now) : Set.of();
         waitFrom(now);
     }
 
     /** Returns what the peers are told about the receiver. */
     public List<AlertDeliveryReport.Delivered> delivered(Instant now) {
-        return deliveries.report(notices, now);
+        return deduplicator.report(notifications, now);
     }
 
     /** Stops telling the peers of earlier messages, because the receiver is now another place. */
     public void moved() {
-        deliveries = new FleetNotificationDeduplicator(node);
+        deduplicator = new FleetNotificationDeduplicator(node);
     }
 
     /** Returns true if no fault is open and nothing is to be sent. */
     public boolean isIdle() {
-        return notices.isEmpty() && waitingSince.isEmpty();
+        return notifications.isEmpty() && waitingSince.isEmpty();
     }
 
     /** Makes a message of that event, whatever the receiver selects, unless another message waits already. */
     public void ensureMessage(Event event, Instant at) {
         if (waitingSince.isEmpty()) {
-            past.addNews(event, at);
+            oneOffs.addEvent(event, at);
             waitFrom(at);
         }
     }
@@ -205,51 +211,52 @@ public final class NotificationTracker {
     /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
     public void resume(List<Cause> open, Instant now) {
         // The receiver has not been told of a fault that is younger than its delay.
-        Instant told = now.minus(rules.delay().untilAlert());
-        waiting.inherit(
+        Instant notifiedAt = now.minus(filter.delay().untilAlert());
+        alertDebouncer.inherit(
                 open.stream()
                         .filter(cause ->
-                                !rules.delay().isSet() || !cause.since().isAfter(told))
+                                !filter.delay().isSet() || !cause.since().isAfter(notifiedAt))
                         .toList(),
                 now);
     }
 
     private void raise(DebouncedAlert seen, Instant now) {
         Alert alert = seen.alert();
-        FaultNotificationState known = notices.get(alert.key());
+        FaultNotificationState known = notifications.get(alert.key());
         Event event = alert.asEvent();
         if (known != null) {
-            notices.put(alert.key(), known.goesOn(event).of(alert));
-        } else if (rules.isTold(event)) {
-            notices.put(
+            notifications.put(alert.key(), known.goesOn(event).of(alert));
+        } else if (filter.selects(event)) {
+            notifications.put(
                     alert.key(),
                     FaultNotificationState.open(event, seen.since()).of(alert));
             // The alert's own wait counts as grouping, but not as a delay of the message.
-            Instant since = later(seen.since(), now.minus(alert.timeout()));
+            Instant since = later(seen.since(), now.minus(alert.minDuration()));
             waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));
         }
     }
 
     private void ends(Alert alert, FaultNotificationState notification, Optional<FaultNotificationState.End> end) {
-        if (notification.told().isEmpty()) {
-            notices.remove(alert.key());
-            end.filter(how -> alert.isOutage() && !how.forgotten())
-                    .ifPresent(how -> brief(alert.key(), notification.over(how.at(), Optional.empty()), how.at()));
+        if (notification.notifiedAt().isEmpty()) {
+            notifications.remove(alert.key());
+            end.filter(ended -> alert.isOutage() && !ended.forgotten())
+                    .ifPresent(
+                            ended -> brief(alert.key(), notification.over(ended.at(), Optional.empty()), ended.at()));
         } else if (end.isPresent()
                 && (!notification.isOver()
                         || notification.isForgotten() != end.get().forgotten())) {
-            FaultNotificationState.End how = end.get();
-            notices.put(
+            FaultNotificationState.End ended = end.get();
+            notifications.put(
                     alert.key(),
-                    how.forgotten()
-                            ? notification.forgotten(how.at(), how.reason())
-                            : notification.over(how.at(), how.reason()));
+                    ended.forgotten()
+                            ? notification.forgotten(ended.at(), ended.reason())
+                            : notification.over(ended.at(), ended.reason()));
         }
     }
 
     /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
     private boolean isDown(FaultDedupKey key) {
-        FaultNotificationState outage = notices.get(FaultDedupKey.ofOutage(key.service()));
+        FaultNotificationState outage = notifications.get(FaultDedupKey.ofOutage(key.service()));
         return outage != null && (!outage.isOver() || unfinished.contains(FaultDedupKey.ofOutage(key.service())));
     }
 
@@ -259,16 +266,16 @@ public final class NotificationTracker {
 
     /** Returns true if a site or node is down, and the receiver has not been told. */
     public boolean hasNewOutage() {
-        return notices.values().stream().anyMatch(FaultNotificationState::isNewOutage);
+        return notifications.values().stream().anyMatch(FaultNotificationState::isNewOutage);
     }
 
     private boolean takesOnlyOutages(Instant now) {
-        return hasNewOutage() && allowance.next(now, rules.pace().maxPerHour()).isAfter(now);
+        return hasNewOutage() && rateLimit.next(now, filter.pace().maxPerHour()).isAfter(now);
     }
 
     /** Records that a number of events were dropped before they reached the tracker. */
     public void missed(long events, Instant at) {
-        past.miss(events);
+        oneOffs.miss(events);
         waitFrom(at);
     }
 
@@ -280,9 +287,9 @@ public final class NotificationTracker {
     public void retain(Predicate<Listed> listed, Instant at) {
         Predicate<FaultDedupKey> unlisted =
                 key -> key.isListed() && !listed.test(new Listed(key.service(), key.backend()));
-        waitingEvents.drop(unlisted);
-        List<FaultDedupKey> gone = notices.entrySet().stream()
-                .filter(one -> one.getValue().alert().isEmpty())
+        eventDebouncer.drop(unlisted);
+        List<FaultDedupKey> gone = notifications.entrySet().stream()
+                .filter(entry -> entry.getValue().alert().isEmpty())
                 .map(Map.Entry::getKey)
                 .filter(unlisted)
                 .toList();
@@ -298,27 +305,27 @@ public final class NotificationTracker {
 
     private void opens(Event event, Instant at) {
         FaultDedupKey key = FaultDedupKey.of(event);
-        FaultNotificationState known = notices.get(key);
+        FaultNotificationState known = notifications.get(key);
         if (known != null) {
-            notices.put(key, known.goesOn(event));
-        } else if (notices.size() < MAX_PROBLEMS) {
-            notices.put(key, FaultNotificationState.open(event, at));
+            notifications.put(key, known.goesOn(event));
+        } else if (notifications.size() < MAX_FAULTS) {
+            notifications.put(key, FaultNotificationState.open(event, at));
         } else {
-            past.miss(1);
+            oneOffs.miss(1);
         }
     }
 
     /** Ends a fault. Returns whether there was one that the receiver was told of, or would have been. */
     private boolean closes(FaultDedupKey key, Instant at, Optional<String> reason) {
-        FaultNotificationState known = notices.get(key);
+        FaultNotificationState known = notifications.get(key);
         if (known == null) {
             return false;
         }
         FaultNotificationState over = known.isOver() ? known : known.over(at, reason);
-        if (over.told().isPresent()) {
-            notices.put(key, over);
+        if (over.notifiedAt().isPresent()) {
+            notifications.put(key, over);
         } else {
-            notices.remove(key);
+            notifications.remove(key);
             brief(key, over, at);
         }
         return true;
@@ -327,17 +334,18 @@ public final class NotificationTracker {
     /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
     private void forgets(Event event, Instant at) {
         Predicate<FaultDedupKey> ofService = key -> key.service().equals(event.service());
-        past.dropBriefs(ofService);
-        notices.entrySet()
-                .removeIf(one ->
-                        ofService.test(one.getKey()) && one.getValue().told().isEmpty());
-        notices.replaceAll(
+        oneOffs.dropBriefs(ofService);
+        notifications
+                .entrySet()
+                .removeIf(entry -> ofService.test(entry.getKey())
+                        && entry.getValue().notifiedAt().isEmpty());
+        notifications.replaceAll(
                 (key, notification) -> ofService.test(key) ? notification.forgotten(at, event.reason()) : notification);
     }
 
     private void brief(FaultDedupKey key, FaultNotificationState over, Instant at) {
         if (!isDown(key)) {
-            past.addBrief(key, over, at);
+            oneOffs.addBrief(key, over, at);
         }
     }
 
@@ -347,9 +355,10 @@ public final class NotificationTracker {
     }
 
     private boolean isWorthAMessage() {
-        return past.areWorthAMessage()
-                || notices.entrySet().stream()
-                        .anyMatch(one -> one.getValue().isUntold() && !endsLater(one.getKey(), one.getValue()));
+        return oneOffs.areWorthAMessage()
+                || notifications.entrySet().stream()
+                        .anyMatch(entry ->
+                                entry.getValue().isUnnotified() && !endsLater(entry.getKey(), entry.getValue()));
     }
 
     /**
@@ -362,94 +371,96 @@ public final class NotificationTracker {
                 .map(at -> at.isBefore(now) ? now : at)
                 .map(at -> hasNewOutage()
                         ? at
-                        : later(at, allowance.next(now, rules.pace().maxPerHour())));
+                        : later(at, rateLimit.next(now, filter.pace().maxPerHour())));
     }
 
     /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
     private Instant grouped(Instant since, Instant now) {
-        return since.isAfter(now) ? now : since.plus(rules.pace().groupFor());
+        return since.isAfter(now) ? now : since.plus(filter.pace().groupFor());
     }
 
     private Optional<Instant> repetition() {
-        Duration after = rules.pace().repeatAfter();
+        Duration after = filter.pace().repeatAfter();
         return after.isZero()
                 ? Optional.empty()
-                : notices.values().stream()
+                : notifications.values().stream()
                         .filter(notification -> !notification.isOver())
-                        .flatMap(notification -> notification.told().stream())
+                        .flatMap(notification -> notification.notifiedAt().stream())
                         .min(Instant::compareTo)
-                        .map(told -> told.plus(after));
+                        .map(notifiedAt -> notifiedAt.plus(after));
     }
 
     private static Instant later(Instant one, Instant other) {
         return one.isAfter(other) ? one : other;
     }
 
-    /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
+    /** Returns the message to send now. It counts as delivered only once {@link #markNotified} is called. */
     public NotificationMessage message(Instant now) {
-        int open = (int) notices.values().stream()
+        int open = (int) notifications.values().stream()
                 .filter(notification -> !notification.isOver())
                 .count();
         if (takesOnlyOutages(now)) {
-            List<NotificationLine> outages = notices.values().stream()
+            List<NotificationLine> outages = notifications.values().stream()
                     .filter(FaultNotificationState::isNewOutage)
-                    .map(notification -> notification.item(NotificationLine.Kind.BAD, 1))
+                    .map(notification -> notification.line(NotificationLine.Kind.BAD, 1))
                     .toList();
             return new NotificationMessage(node, now, outages, open, 0, Optional.empty(), false);
         }
-        List<NotificationLine> items = new ArrayList<>();
-        notices.forEach((key, notification) -> {
+        List<NotificationLine> lines = new ArrayList<>();
+        notifications.forEach((key, notification) -> {
             if (!endsLater(key, notification)) {
-                item(notification, now).ifPresent(items::add);
+                line(notification, now).ifPresent(lines::add);
             }
         });
-        items.addAll(past.items(now));
-        return new NotificationMessage(node, now, items, open, past.missed(), heldBack(now), false);
+        lines.addAll(oneOffs.lines(now));
+        return new NotificationMessage(node, now, lines, open, oneOffs.missed(), heldBack(now), false);
     }
 
-    private Optional<NotificationLine> item(FaultNotificationState notification, Instant now) {
+    private Optional<NotificationLine> line(FaultNotificationState notification, Instant now) {
         if (notification.isOver()) {
-            return Optional.of(notification.item(
+            return Optional.of(notification.line(
                     notification.isForgotten() ? NotificationLine.Kind.FORGOTTEN : NotificationLine.Kind.OVER, 1));
         }
-        if (notification.isUntold()) {
-            return Optional.of(notification.item(NotificationLine.Kind.BAD, 1));
+        if (notification.isUnnotified()) {
+            return Optional.of(notification.line(NotificationLine.Kind.BAD, 1));
         }
-        Duration after = rules.pace().repeatAfter();
+        Duration after = filter.pace().repeatAfter();
         return notification
-                .told()
-                .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
-                .map(told -> notification.item(NotificationLine.Kind.STILL, 1));
+                .notifiedAt()
+                .filter(notifiedAt -> !after.isZero() && !now.isBefore(notifiedAt.plus(after)))
+                .map(notifiedAt -> notification.line(NotificationLine.Kind.STILL, 1));
     }
 
     private Optional<Duration> heldBack(Instant now) {
         // A short delay beyond the grouping wait is normal thread scheduling, and is not reported.
         return waitingSince
-                .map(since -> Duration.between(since.plus(rules.pace().groupFor()), now))
+                .map(since -> Duration.between(since.plus(filter.pace().groupFor()), now))
                 .filter(late -> late.compareTo(Duration.ofSeconds(30)) > 0);
     }
 
     /** Records that the message was delivered. */
-    public void told(NotificationMessage message) {
+    public void markNotified(NotificationMessage message) {
         Instant now = message.at();
         if (takesOnlyOutages(now)) {
-            notices.replaceAll(
+            notifications.replaceAll(
                     (key, notification) -> notification.isNewOutage() ? sent(key, notification, now) : notification);
             waitFrom(now);
             return;
         }
-        notices.replaceAll((key, notification) ->
-                !endsLater(key, notification) && item(notification, now).isPresent()
+        notifications.replaceAll((key, notification) ->
+                !endsLater(key, notification) && line(notification, now).isPresent()
                         ? sent(key, notification, now)
                         : notification);
-        notices.entrySet().removeIf(one -> one.getValue().isOver() && !endsLater(one.getKey(), one.getValue()));
-        past.told((key, notification) -> deliveries.sentNews(key, notification, now));
+        notifications
+                .entrySet()
+                .removeIf(entry -> entry.getValue().isOver() && !endsLater(entry.getKey(), entry.getValue()));
+        oneOffs.markNotified((key, notification) -> deduplicator.sentEvent(key, notification, now));
         waitingSince = Optional.empty();
-        allowance = allowance.spent(now, rules.pace().maxPerHour());
+        rateLimit = rateLimit.spent(now, filter.pace().maxPerHour());
     }
 
     private FaultNotificationState sent(FaultDedupKey key, FaultNotificationState notification, Instant now) {
-        deliveries.sent(key, notification, now);
-        return notification.toldAt(now);
+        deduplicator.sent(key, notification, now);
+        return notification.notified(now);
     }
 }

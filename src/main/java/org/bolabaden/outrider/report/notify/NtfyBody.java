@@ -25,24 +25,24 @@ public final class NtfyBody {
      *
      * @param topic the topic's name
      */
-    public static String of(NotificationMessage message, Ntfy how, String topic) {
+    public static String of(NotificationMessage message, Ntfy ntfy, String topic) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("topic", topic)
                 .put("title", NotificationTextFormatter.shortened(NotificationTextFormatter.title(message), MAX_TITLE))
                 .put("message", text(message))
-                .put("priority", priority(message, how));
+                .put("priority", priority(message, ntfy));
         ArrayNode tags = body.putArray("tags");
         tags.add(tag(message.level()));
-        how.tags().forEach(tags::add);
+        ntfy.tags().forEach(tags::add);
         return body.toString();
     }
 
-    private static int priority(NotificationMessage message, Ntfy how) {
+    private static int priority(NotificationMessage message, Ntfy ntfy) {
         return switch (message.level()) {
             case INFO -> USUAL;
-            case WARN -> how.priority().orElse(HIGH);
-            case ERROR -> how.priority().orElse(HIGHEST);
+            case WARN -> ntfy.priority().orElse(HIGH);
+            case ERROR -> ntfy.priority().orElse(HIGHEST);
         };
     }
 

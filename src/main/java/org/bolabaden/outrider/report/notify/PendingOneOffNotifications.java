@@ -16,12 +16,12 @@ import org.bolabaden.outrider.support.observe.Event;
  * Not thread-safe.
  */
 final class PendingOneOffNotifications {
-    private static final int BRIEF_TIMES_TO_TELL = 3;
+    private static final int MIN_BRIEF_TIMES = 3;
     private static final Duration BRIEF_KEPT = Duration.ofHours(1);
     // Events beyond this limit are only counted.
-    private static final int MAX = 200;
+    private static final int MAX_ENTRIES = 200;
 
-    private final Map<FaultDedupKey, Counted> news = new LinkedHashMap<>();
+    private final Map<FaultDedupKey, Counted> events = new LinkedHashMap<>();
     private final Map<FaultDedupKey, Counted> briefs = new LinkedHashMap<>();
     private long missed;
 
@@ -31,23 +31,23 @@ final class PendingOneOffNotifications {
      * @param notification the last occurrence
      */
     private record Counted(FaultNotificationState notification, int times) {
-        static Counted again(Counted before, Counted one) {
-            return new Counted(one.notification(), before.times() + 1);
+        static Counted again(Counted before, Counted counted) {
+            return new Counted(counted.notification(), before.times() + 1);
         }
 
         boolean isForgotten(Instant now) {
-            return times < BRIEF_TIMES_TO_TELL && !notification.since().isAfter(now.minus(BRIEF_KEPT));
+            return times < MIN_BRIEF_TIMES && !notification.since().isAfter(now.minus(BRIEF_KEPT));
         }
 
-        NotificationLine item(NotificationLine.Kind kind) {
-            return notification.item(kind, times);
+        NotificationLine line(NotificationLine.Kind kind) {
+            return notification.line(kind, times);
         }
     }
 
-    void addNews(Event event, Instant at) {
+    void addEvent(Event event, Instant at) {
         FaultDedupKey key = FaultDedupKey.of(event);
-        if (news.containsKey(key) || news.size() < MAX) {
-            news.merge(key, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
+        if (events.containsKey(key) || events.size() < MAX_ENTRIES) {
+            events.merge(key, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
         } else {
             missed++;
         }
@@ -55,13 +55,13 @@ final class PendingOneOffNotifications {
 
     void addBrief(FaultDedupKey key, FaultNotificationState over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
-        if (briefs.containsKey(key) || briefs.size() < MAX) {
+        if (briefs.containsKey(key) || briefs.size() < MAX_ENTRIES) {
             briefs.merge(key, new Counted(over, 1), Counted::again);
         }
     }
 
-    void miss(long events) {
-        missed += events;
+    void miss(long count) {
+        missed += count;
     }
 
     long missed() {
@@ -69,10 +69,10 @@ final class PendingOneOffNotifications {
     }
 
     void drop(BiPredicate<FaultDedupKey, FaultNotificationState> needless) {
-        List.of(news, briefs)
+        List.of(events, briefs)
                 .forEach(all -> all.entrySet()
-                        .removeIf(one ->
-                                needless.test(one.getKey(), one.getValue().notification())));
+                        .removeIf(entry ->
+                                needless.test(entry.getKey(), entry.getValue().notification())));
     }
 
     void dropBriefs(Predicate<FaultDedupKey> needless) {
@@ -81,23 +81,23 @@ final class PendingOneOffNotifications {
 
     boolean areWorthAMessage() {
         return missed > 0
-                || !news.isEmpty()
-                || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
+                || !events.isEmpty()
+                || briefs.values().stream().anyMatch(brief -> brief.times() >= MIN_BRIEF_TIMES);
     }
 
-    List<NotificationLine> items(Instant now) {
+    List<NotificationLine> lines(Instant now) {
         return Stream.concat(
-                        news.values().stream().map(counted -> counted.item(NotificationLine.Kind.NEWS)),
+                        events.values().stream().map(counted -> counted.line(NotificationLine.Kind.NEWS)),
                         briefs.values().stream()
                                 .filter(brief -> !brief.isForgotten(now))
-                                .map(brief -> brief.item(NotificationLine.Kind.BRIEF)))
+                                .map(brief -> brief.line(NotificationLine.Kind.BRIEF)))
                 .toList();
     }
 
     /** Hands each to the consumer, and forgets them all. */
-    void told(BiConsumer<FaultDedupKey, FaultNotificationState> sent) {
-        List.of(news, briefs).forEach(all -> all.forEach((key, one) -> sent.accept(key, one.notification())));
-        news.clear();
+    void markNotified(BiConsumer<FaultDedupKey, FaultNotificationState> sent) {
+        List.of(events, briefs).forEach(all -> all.forEach((key, counted) -> sent.accept(key, counted.notification())));
+        events.clear();
         briefs.clear();
         missed = 0;
     }

@@ -17,7 +17,7 @@ public record ReceiverEventFilter(
         String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
     // The overview has a cause for each of these. Coming at times of their own, they would make more messages of one
     // incident.
-    private static final Set<String> IN_THE_VERDICT = Set.of(
+    private static final Set<String> IN_THE_OVERVIEW = Set.of(
             "backend_down",
             "backend_held",
             "backend_released",
@@ -72,16 +72,16 @@ public record ReceiverEventFilter(
         if (concernsThisReceiver(event)) {
             return false;
         }
-        return switch (FaultDedupKey.role(event)) {
+        return switch (FaultDedupKey.transition(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
-            case OPENS, NEWS -> isTold(event) || EventDebouncer.endsACopy(event);
+            case OPENS, NEWS -> selects(event) || EventDebouncer.endsACopy(event);
         };
     }
 
     /** Returns whether the event is severe enough, selected by the receiver, and not muted. */
-    boolean isTold(Event event) {
+    boolean selects(Event event) {
         return !event.isMuted()
-                && !(skipsSymptoms() && IN_THE_VERDICT.contains(event.name()))
+                && !(skipsSymptoms() && IN_THE_OVERVIEW.contains(event.name()))
                 && event.level().compareTo(selection.minLevel()) >= 0
                 && (selection.events().isEmpty() || selection.events().contains(event.name()))
                 && (selection.services().isEmpty()

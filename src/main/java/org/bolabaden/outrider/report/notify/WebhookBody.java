@@ -29,12 +29,12 @@ public final class WebhookBody {
                 .put("title", NotificationTextFormatter.title(message))
                 .put("open", message.open())
                 .put("missed", message.missed())
-                .put("left_out", Math.max(0, message.items().size() - MAX_ITEMS));
+                .put("left_out", Math.max(0, message.lines().size() - MAX_ITEMS));
         message.heldBack().ifPresent(late -> body.put("held_back_s", late.toMillis() / 1e3));
-        ArrayNode items = body.putArray("items");
+        ArrayNode lines = body.putArray("items");
         List<NotificationLine> shown =
-                message.items().subList(0, Math.min(MAX_ITEMS, message.items().size()));
-        shown.forEach(line -> write(items.addObject(), line));
+                message.lines().subList(0, Math.min(MAX_ITEMS, message.lines().size()));
+        shown.forEach(line -> write(lines.addObject(), line));
         return body.toString();
     }
 

@@ -216,8 +216,8 @@ public final class BackgroundOtlpExporter implements AutoCloseable {
     }
 
     private synchronized List<HealthChangeTrace> take(
-            java.util.function.Function<PendingHealthChangeTraces, PendingHealthChangeTraces.Step> turn) {
-        PendingHealthChangeTraces.Step step = turn.apply(traces);
+            java.util.function.Function<PendingHealthChangeTraces, PendingHealthChangeTraces.Step> update) {
+        PendingHealthChangeTraces.Step step = update.apply(traces);
         traces = step.next();
         return step.done();
     }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  * changed.
  */
 final class CollectorRequestHeaders {
-    private static final int MAX = 65_536;
+    private static final int MAX_BYTES = 65_536;
 
     private final Path file;
     private final TrackedFault unreadable;
@@ -30,7 +30,7 @@ final class CollectorRequestHeaders {
     Map<String, String> read() {
         Map<String, String> headers = new HashMap<>();
         try {
-            for (String line : SecretFile.read(file, MAX).lines().toList()) {
+            for (String line : SecretFile.read(file, MAX_BYTES).lines().toList()) {
                 int colon = line.indexOf(':');
                 if (colon > 0) {
                     // Only the value after a scheme such as "Bearer" is a secret.

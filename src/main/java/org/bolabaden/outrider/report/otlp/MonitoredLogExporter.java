@@ -6,19 +6,19 @@ import io.opentelemetry.sdk.logs.export.LogRecordExporter;
 import java.util.Collection;
 
 /** Exports log records over OTLP, and reports when that fails. */
-record MonitoredLogExporter(LogRecordExporter to, ExportFailureReporter outage) implements LogRecordExporter {
+record MonitoredLogExporter(LogRecordExporter delegate, ExportFailureReporter reporter) implements LogRecordExporter {
     @Override
     public CompletableResultCode export(Collection<LogRecordData> records) {
-        return outage.watch(to.export(records));
+        return reporter.watch(delegate.export(records));
     }
 
     @Override
     public CompletableResultCode flush() {
-        return to.flush();
+        return delegate.flush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-        return to.shutdown();
+        return delegate.shutdown();
     }
 }

@@ -8,24 +8,24 @@ import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.util.Collection;
 
 /** Exports metrics over OTLP, and reports when that fails. */
-record MonitoredMetricExporter(MetricExporter to, ExportFailureReporter outage) implements MetricExporter {
+record MonitoredMetricExporter(MetricExporter delegate, ExportFailureReporter reporter) implements MetricExporter {
     @Override
     public AggregationTemporality getAggregationTemporality(InstrumentType type) {
-        return to.getAggregationTemporality(type);
+        return delegate.getAggregationTemporality(type);
     }
 
     @Override
     public CompletableResultCode export(Collection<MetricData> metrics) {
-        return outage.watch(to.export(metrics));
+        return reporter.watch(delegate.export(metrics));
     }
 
     @Override
     public CompletableResultCode flush() {
-        return to.flush();
+        return delegate.flush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-        return to.shutdown();
+        return delegate.shutdown();
     }
 }

@@ -6,19 +6,19 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
 
 /** Exports spans over OTLP, and reports when that fails. */
-record MonitoredSpanExporter(SpanExporter to, ExportFailureReporter outage) implements SpanExporter {
+record MonitoredSpanExporter(SpanExporter delegate, ExportFailureReporter reporter) implements SpanExporter {
     @Override
     public CompletableResultCode export(Collection<SpanData> spans) {
-        return outage.watch(to.export(spans));
+        return reporter.watch(delegate.export(spans));
     }
 
     @Override
     public CompletableResultCode flush() {
-        return to.flush();
+        return delegate.flush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-        return to.shutdown();
+        return delegate.shutdown();
     }
 }

@@ -32,7 +32,7 @@ final class OtlpSender implements HttpSender {
     private static final Set<Integer> REPEATED = Set.of(429, 502, 503, 504);
 
     private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
-    private final BlockingHttpClient caller = new BlockingHttpClient(SystemTrustManager::sockets, MAX_RESPONSE);
+    private final BlockingHttpClient client = new BlockingHttpClient(SystemTrustManager::sockets, MAX_RESPONSE);
     private final HttpSenderConfig config;
 
     private OtlpSender(HttpSenderConfig config) {
@@ -44,8 +44,8 @@ final class OtlpSender implements HttpSender {
         HttpSenderProvider provider = OtlpSender::new;
         return new ComponentLoader() {
             @Override
-            public <T> Iterable<T> load(Class<T> desired) {
-                return desired.isInstance(provider) ? List.of(desired.cast(provider)) : List.of();
+            public <T> Iterable<T> load(Class<T> type) {
+                return type.isInstance(provider) ? List.of(type.cast(provider)) : List.of();
             }
         };
     }
@@ -90,7 +90,7 @@ final class OtlpSender implements HttpSender {
             Duration pause = pauses.after(failures);
             try {
                 BlockingHttpClient.Response response =
-                        caller.call("POST", config.getEndpoint(), headers, body, deadline);
+                        client.call("POST", config.getEndpoint(), headers, body, deadline);
                 if (!REPEATED.contains(response.status()) || !hasTimeAfter(pause, deadline)) {
                     return response;
                 }

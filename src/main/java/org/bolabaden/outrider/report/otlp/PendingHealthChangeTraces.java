@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The verdicts whose traces are not complete yet. The record is immutable and bounded: beyond {@value #MAX}, as when
- * HAProxy is down, the oldest are dropped.
+ * The verdicts whose traces are not complete yet. The record is immutable and bounded: beyond {@value #MAX_TRACES}, as
+ * when HAProxy is down, the oldest are dropped.
  *
  * @param haproxy whether there is an HAProxy; without one, a trace ends with the plan
  * @param unplanned the verdicts that no plan includes yet, the oldest first
  * @param unproven the verdicts in plans that HAProxy is not yet confirmed to follow, the oldest first
  */
 record PendingHealthChangeTraces(boolean haproxy, List<HealthChangeTrace> unplanned, List<HealthChangeTrace> unproven) {
-    static final int MAX = 1_000;
+    static final int MAX_TRACES = 1_000;
 
     /** Creates the state with no open trace. */
     PendingHealthChangeTraces(boolean haproxy) {
@@ -64,6 +64,6 @@ record PendingHealthChangeTraces(boolean haproxy, List<HealthChangeTrace> unplan
     private static List<HealthChangeTrace> latest(List<HealthChangeTrace> before, List<HealthChangeTrace> more) {
         List<HealthChangeTrace> all = new ArrayList<>(before);
         all.addAll(more);
-        return List.copyOf(all.subList(Math.max(0, all.size() - MAX), all.size()));
+        return List.copyOf(all.subList(Math.max(0, all.size() - MAX_TRACES), all.size()));
     }
 }

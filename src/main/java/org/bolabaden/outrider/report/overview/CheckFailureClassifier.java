@@ -39,18 +39,18 @@ public final class CheckFailureClassifier {
     }
 
     /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
-    public static Optional<NonBackendCheckFailure> ofEdge(FailureReason reason, TraefikProbeRateLimiter edge) {
+    public static Optional<NonBackendCheckFailure> ofEdge(FailureReason reason, TraefikProbeRateLimiter rateLimiter) {
         boolean inHandshake =
                 reason.kind().equals(FailureReason.Kind.TLS) && reason.detail().equals("timeout");
         if (!inHandshake && !reason.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
             return Optional.empty();
         }
-        TraefikResponsiveness speed = edge.speed();
-        if (speed != TraefikResponsiveness.STALLED && edge.answersLate()) {
+        TraefikResponsiveness responsiveness = rateLimiter.responsiveness();
+        if (responsiveness != TraefikResponsiveness.STALLED && rateLimiter.answersLate()) {
             return Optional.of(NonBackendCheckFailure.SLOW_TRAEFIK);
         }
         // No container takes part in a handshake.
-        return inHandshake || speed == TraefikResponsiveness.STALLED
+        return inHandshake || responsiveness == TraefikResponsiveness.STALLED
                 ? Optional.of(NonBackendCheckFailure.STALLED_TRAEFIK)
                 : Optional.empty();
     }

@@ -19,7 +19,7 @@ final class CheckFailureGrouper {
 
     private record Place(String node, NonBackendCheckFailure fault) {}
 
-    private record Victims(List<OfBackend> backends, Set<String> down) {}
+    private record Affected(List<OfBackend> backends, Set<String> down) {}
 
     private CheckFailureGrouper() {}
 
@@ -27,29 +27,29 @@ final class CheckFailureGrouper {
             OverviewInput input,
             OverviewPhrases phrases,
             ServiceFaultDiagnoser diagnoser,
-            RequestPathDiagnostics names) {
-        Map<Place, Victims> found = new LinkedHashMap<>();
+            RequestPathDiagnostics pathDiagnostics) {
+        Map<Place, Affected> found = new LinkedHashMap<>();
         for (OfService service : input.services()) {
             boolean down = diagnoser.conditions().get(service.name()) == Condition.DOWN
                     && service.deadProxy().isEmpty();
             for (OfBackend backend : service.backends()) {
-                if (names.leavesCheckFault(backend) && !input.isOutOfSight(backend.node())) {
-                    Victims victims = found.computeIfAbsent(
+                if (pathDiagnostics.leavesCheckFault(backend) && !input.isOutOfSight(backend.node())) {
+                    Affected affected = found.computeIfAbsent(
                             new Place(backend.node(), backend.fault().orElseThrow()),
-                            any -> new Victims(new ArrayList<>(), new LinkedHashSet<>()));
-                    victims.backends().add(backend);
+                            any -> new Affected(new ArrayList<>(), new LinkedHashSet<>()));
+                    affected.backends().add(backend);
                     if (down) {
-                        victims.down().add(service.name());
+                        affected.down().add(service.name());
                     }
                 }
             }
         }
         return found.entrySet().stream()
-                .map(one -> cause(
+                .map(entry -> cause(
                         phrases,
-                        one.getKey(),
-                        one.getValue().backends(),
-                        diagnoser.withDependents(one.getValue().down())))
+                        entry.getKey(),
+                        entry.getValue().backends(),
+                        diagnoser.withDependents(entry.getValue().down())))
                 .toList();
     }
 
@@ -65,7 +65,7 @@ final class CheckFailureGrouper {
                 place.fault().title(phrases.node(place.node())),
                 phrases.outage(down),
                 backends.getFirst().name() + ": " + backends.getFirst().why(),
-                place.fault().next(),
+                place.fault().remedy(),
                 backends.stream()
                         .map(OfBackend::since)
                         .min(Comparator.naturalOrder())

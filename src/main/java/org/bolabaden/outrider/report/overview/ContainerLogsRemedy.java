@@ -34,9 +34,9 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
     /** A node's containers, and the entries of its report. */
     public record OfNode(ContainerNamesByService containers, Set<String> report) {}
 
-    private record Named(NodeName node, String container, Optional<String> trouble) {
+    private record Named(NodeName node, String container, Optional<String> fault) {
         Stream<String> state() {
-            return trouble.map(words -> container + " on " + node + " " + words).stream();
+            return fault.map(words -> container + " on " + node + " " + words).stream();
         }
 
         String log() {
@@ -52,8 +52,8 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
         // Messages cut long texts at their end, so the container comes first.
         String why = Stream.concat(named.stream().flatMap(Named::state), Stream.of(cause.why()))
                 .collect(Collectors.joining("; "));
-        boolean advised = cause.kind() == CauseKind.CRASHED || cause.next().contains("docker logs ");
-        String next = Stream.concat(named.stream().filter(_ -> !advised).map(Named::log), Stream.of(cause.next()))
+        boolean hasRemedy = cause.kind() == CauseKind.CRASHED || cause.next().contains("docker logs ");
+        String remedy = Stream.concat(named.stream().filter(_ -> !hasRemedy).map(Named::log), Stream.of(cause.next()))
                 .collect(Collectors.joining(" "));
         return new Cause(
                 cause.kind(),
@@ -62,7 +62,7 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
                 cause.title(),
                 cause.effect(),
                 why,
-                next,
+                remedy,
                 cause.since(),
                 cause.about(),
                 cause.down());
@@ -73,12 +73,13 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
                 .filter(node -> about.node().map(node.getKey().value()::equals).orElse(true))
                 .flatMap(node ->
                         about.service().map(node.getValue().containers().byService()::get).orElse(List.of()).stream()
-                                .map(one -> new Named(
+                                .map(container -> new Named(
                                         node.getKey(),
-                                        one.name(),
-                                        StuckContainerDetector.words(
-                                                one.name(), node.getValue().report()))))
-                .sorted(Comparator.comparing((Named one) -> one.trouble().isEmpty())
+                                        container.name(),
+                                        StuckContainerDetector.description(
+                                                container.name(),
+                                                node.getValue().report()))))
+                .sorted(Comparator.comparing((Named named) -> named.fault().isEmpty())
                         .thenComparing(Named::log))
                 .limit(MAX_NAMED)
                 .toList();

@@ -131,7 +131,7 @@ public final class CrashLoops {
                 overview.nodes(),
                 overview.unverified(),
                 overview.pending(),
-                overview.grace(),
+                overview.suppression(),
                 overview.servedElsewhere());
     }
 
@@ -141,8 +141,8 @@ public final class CrashLoops {
 
     private List<Cause> causes() {
         return recent.entrySet().stream()
-                .filter(one -> one.getValue().isLoop())
-                .map(one -> one.getValue().cause(one.getKey()))
+                .filter(entry -> entry.getValue().isLoop())
+                .map(entry -> entry.getValue().cause(entry.getKey()))
                 .toList();
     }
 }

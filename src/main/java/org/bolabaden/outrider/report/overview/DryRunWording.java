@@ -51,7 +51,7 @@ public final class DryRunWording {
         };
     }
 
-    private static Cause reworded(Cause cause, String title, String effect, String next) {
+    private static Cause reworded(Cause cause, String title, String effect, String remedy) {
         return new Cause(
                 cause.kind(),
                 cause.subject(),
@@ -59,7 +59,7 @@ public final class DryRunWording {
                 title,
                 effect,
                 cause.why(),
-                next,
+                remedy,
                 cause.since(),
                 cause.about(),
                 cause.down());

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
  * @param labelled the services that come from Outrider's own labels
  */
 public record LocalProxyObservations(
-        List<PathObservation> ways,
+        List<PathObservation> paths,
         List<OverviewInput.OfName> faults,
         List<OverviewInput.OfName> ofOwners,
         Set<String> routed,
@@ -24,7 +24,7 @@ public record LocalProxyObservations(
         Set<String> labelled) {
 
     /** Returns the evidence of a node that has seen these request paths, and nothing else. */
-    public static LocalProxyObservations of(List<PathObservation> ways) {
-        return new LocalProxyObservations(ways, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
+    public static LocalProxyObservations of(List<PathObservation> paths) {
+        return new LocalProxyObservations(paths, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
     }
 }

@@ -29,7 +29,7 @@ final class NodeFaultDiagnoser {
     private static final int FEW = 3;
 
     private final OverviewInput input;
-    private final RequestPathDiagnostics names;
+    private final RequestPathDiagnostics pathDiagnostics;
     private final OverviewPhrases phrases;
     private final ServiceFaultDiagnoser diagnoser;
     private final Map<String, List<OfBackend>> backends = new HashMap<>();
@@ -47,8 +47,8 @@ final class NodeFaultDiagnoser {
             OverviewInput input,
             OverviewPhrases phrases,
             ServiceFaultDiagnoser diagnoser,
-            RequestPathDiagnostics names) {
-        this.names = names;
+            RequestPathDiagnostics pathDiagnostics) {
+        this.pathDiagnostics = pathDiagnostics;
         this.diagnoser = diagnoser;
         this.input = input;
         this.phrases = phrases;
@@ -75,7 +75,7 @@ final class NodeFaultDiagnoser {
         }
         Optional<Cause> lost = OverviewInput.lostAddress(input.noted()).map(this::withoutAddress);
         lost.ifPresent(_ -> failed.add(input.self().name()));
-        lost.or(() -> input.isolation().map(this::cutOff)).ifPresent(causes::add);
+        lost.or(() -> input.isolation().map(this::isolated)).ifPresent(causes::add);
         input.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
         input.drains().forEach(drain -> causes.add(drained(drain)));
     }
@@ -112,14 +112,15 @@ final class NodeFaultDiagnoser {
             return judgeWithoutLink(node, node.link().get(), own);
         }
         boolean allDown =
-                own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
+                own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isFaulty);
         // A single failed backend does not show that its host has failed.
         boolean hostFailed = allDown
                 && !areApplicationsToBlame(node, own)
-                && own.stream().noneMatch(backend -> backend.hasCheckFault() || names.replaces(backend))
+                && own.stream().noneMatch(backend -> backend.hasCheckFault() || pathDiagnostics.replaces(backend))
                 && (own.size() > FEW
                         || own.stream()
-                                .allMatch(backend -> names.ofContainer(backend).isEmpty()))
+                                .allMatch(backend ->
+                                        pathDiagnostics.ofContainer(backend).isEmpty()))
                 && (own.size() > 1 || node.contact() == Contact.SILENT);
         if (hostFailed) {
             failed.add(node.name());
@@ -134,7 +135,7 @@ final class NodeFaultDiagnoser {
                 || input.isolation().isPresent()) {
             return Condition.DOWN;
         }
-        return node.contact() == Contact.SILENT || node.slow() || own.stream().anyMatch(OfBackend::isTrouble)
+        return node.contact() == Contact.SILENT || node.slow() || own.stream().anyMatch(OfBackend::isFaulty)
                 ? Condition.TROUBLE
                 : Condition.WELL;
     }
@@ -143,7 +144,7 @@ final class NodeFaultDiagnoser {
      * An application that answers has a host and a container, and one that fails on all its nodes says nothing of any.
      */
     private boolean areApplicationsToBlame(OfNode node, List<OfBackend> own) {
-        return own.stream().anyMatch(backend -> backend.response().isPresent())
+        return own.stream().anyMatch(backend -> backend.failedStatus().isPresent())
                 || (!isGone(node, own) && !withOwnServices.contains(node.name()));
     }
 
@@ -153,7 +154,7 @@ final class NodeFaultDiagnoser {
             case ANSWERS -> false;
             case NONE -> own.stream().allMatch(OfBackend::silent);
             case SILENT, DOUBTFUL ->
-                own.stream().allMatch(backend -> backend.response().isEmpty());
+                own.stream().allMatch(backend -> backend.failedStatus().isEmpty());
         };
     }
 
@@ -207,8 +208,8 @@ final class NodeFaultDiagnoser {
                 services);
     }
 
-    private static String withDns(OfNode node, String next) {
-        return node.dns().isEmpty() ? next : next + " " + node.dns();
+    private static String withDns(OfNode node, String remedy) {
+        return node.dns().isEmpty() ? remedy : remedy + " " + node.dns();
     }
 
     private Cause deadProxy(OfNode node, String proxy, String why) {
@@ -249,7 +250,7 @@ final class NodeFaultDiagnoser {
                 NonBackendCheckFailure.SLOW_TRAEFIK.title(phrases.node(node.name())),
                 "its clients wait",
                 "it is repeatedly slow to answer new connections, so Outrider probes it less often",
-                NonBackendCheckFailure.SLOW_TRAEFIK.next(),
+                NonBackendCheckFailure.SLOW_TRAEFIK.remedy(),
                 input.now(),
                 Cause.About.ofNode(node.name()),
                 List.of());
@@ -309,7 +310,7 @@ final class NodeFaultDiagnoser {
                 services);
     }
 
-    private Cause cutOff(SuspectedPartition cut) {
+    private Cause isolated(SuspectedPartition cut) {
         String self = input.self().name();
         return new Cause(
                 CauseKind.ISOLATION,

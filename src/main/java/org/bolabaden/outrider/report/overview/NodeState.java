@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  * @param downSince since when backends are down, where an earlier process saw that first
  * @param failures the sources and appliers that keep failing, and what clients' results and checks hold against a
  *     service
- * @param findings the explanations, without which the same names are not well
+ * @param diagnosed the explanations, without which the same names are not well
  */
 public record NodeState(
         Instant now,
@@ -38,12 +38,13 @@ public record NodeState(
         Optional<SuspectedPartition> isolation,
         Map<BackendId, Instant> downSince,
         List<Cause> failures,
-        LocalProxyObservations edge,
-        DiagnosedCauses findings) {
+        LocalProxyObservations proxyObservations,
+        DiagnosedCauses diagnosed) {
 
     /** Returns this state with other diagnosed causes, such as {@link DiagnosedCauses#NONE}. */
     public NodeState with(DiagnosedCauses others) {
-        return new NodeState(now, plan, health, proxies, planned, nodes, isolation, downSince, failures, edge, others);
+        return new NodeState(
+                now, plan, health, proxies, planned, nodes, isolation, downSince, failures, proxyObservations, others);
     }
 
     OverviewInput.OfNode self() {
@@ -55,15 +56,15 @@ public record NodeState(
      * handshake's.
      */
     List<OverviewInput.OfName> faults() {
-        Set<String> ordered = findings.names().stream()
+        Set<String> ordered = diagnosed.names().stream()
                 .filter(NodeState::isOfCertificate)
                 .map(name -> name.name().host())
                 .collect(Collectors.toSet());
         return Stream.concat(
-                        edge.faults().stream()
+                        proxyObservations.faults().stream()
                                 .filter(name -> !isOfCertificate(name)
                                         || !ordered.contains(name.name().host())),
-                        findings.names().stream())
+                        diagnosed.names().stream())
                 .toList();
     }
 

@@ -27,11 +27,11 @@ public enum NonBackendCheckFailure {
             "Run 'docker stats' on that node. If Traefik is at its CPU limit, give it more. Otherwise restart it.");
 
     private final String title;
-    private final String next;
+    private final String remedy;
 
-    NonBackendCheckFailure(String title, String next) {
+    NonBackendCheckFailure(String title, String remedy) {
         this.title = title;
-        this.next = next;
+        this.remedy = remedy;
     }
 
     String title(String node) {
@@ -43,7 +43,7 @@ public enum NonBackendCheckFailure {
         return this == UNTRUSTED_CERTIFICATE || this == OUTDATED_CERTIFICATE || this == OTHER_NAME_IN_CERTIFICATE;
     }
 
-    String next() {
-        return next;
+    String remedy() {
+        return remedy;
     }
 }

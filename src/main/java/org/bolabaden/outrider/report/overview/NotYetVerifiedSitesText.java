@@ -23,7 +23,7 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases ph
     /** Returns the names whose response is awaited. */
     Set<String> pending() {
         return lacking.stream()
-                .filter(way -> way.result() == Result.PENDING)
+                .filter(observation -> observation.result() == Result.PENDING)
                 .map(PathObservation::name)
                 .collect(Collectors.toSet());
     }
@@ -39,7 +39,8 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases ph
     /** Returns one note for all names that the same line would verify. */
     List<Cause> notes(Predicate<String> withoutFault, Instant now) {
         return lacking.stream()
-                .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
+                .filter(observation ->
+                        observation.result() == Result.UNVERIFIED && withoutFault.test(observation.name()))
                 .collect(Collectors.groupingBy(PathObservation::account, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -59,7 +60,7 @@ record NotYetVerifiedSitesText(List<PathObservation> lacking, OverviewPhrases ph
                 notVerified(names),
                 named,
                 first.account(),
-                first.next(),
+                first.remedy(),
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

@@ -26,7 +26,7 @@ public record Overview(
         Map<String, Condition> nodes,
         List<String> unverified,
         Set<String> pending,
-        RedeployAlertSuppression grace,
+        RedeployAlertSuppression suppression,
         Set<String> servedElsewhere) {
 
     /** Creates an overview in which no name lacks evidence. */
@@ -50,11 +50,13 @@ public record Overview(
 
     /** Returns the overview of every name that anything asks for, of which those are being updated. Pure. */
     public static Overview of(NodeState state, Set<String> updating) {
-        OverviewInputBuilder facts = new OverviewInputBuilder(state);
-        return new OverviewEvaluator(facts.input(), facts.names(updating)).overview();
+        OverviewInputBuilder builder = new OverviewInputBuilder(state);
+        return new OverviewEvaluator(builder.input(), builder.evidence(updating)).overview();
     }
 
-    /** Returns the overview by the checks and diagnosed causes alone, in a time proportional to the number of backends. */
+    /**
+     * Returns the overview by the checks and diagnosed causes alone, in a time proportional to the number of backends.
+     */
     public static Overview of(OverviewInput input) {
         return new OverviewEvaluator(input, SiteHealthEvidence.NONE).overview();
     }
@@ -79,12 +81,13 @@ public record Overview(
                 nodes,
                 unverified,
                 pending,
-                grace,
+                suppression,
                 servedElsewhere);
     }
 
     Overview headed(String other) {
-        return new Overview(condition, other, causes, services, nodes, unverified, pending, grace, servedElsewhere);
+        return new Overview(
+                condition, other, causes, services, nodes, unverified, pending, suppression, servedElsewhere);
     }
 
     public Overview allowing(RedeployAlertSuppression other) {
@@ -105,7 +108,7 @@ public record Overview(
                 nodes,
                 List.of(),
                 pending,
-                grace,
+                suppression,
                 servedElsewhere);
     }
 }

@@ -29,21 +29,21 @@ final class OverviewEvaluator {
             Set.of(CauseKind.ISOLATION, CauseKind.SOCKET, CauseKind.DISCOVERY, CauseKind.HOP, CauseKind.PART);
 
     private final OverviewInput input;
-    private final SiteHealthEvidence names;
+    private final SiteHealthEvidence evidence;
     private final OverviewPhrases phrases;
     private final Map<String, Condition> checked;
     private final Map<String, Condition> nodes;
     private final List<Cause> found;
-    private final Map<String, SiteHealthVerdict> judged = new LinkedHashMap<>();
+    private final Map<String, SiteHealthVerdict> verdicts = new LinkedHashMap<>();
 
-    OverviewEvaluator(OverviewInput input, SiteHealthEvidence names) {
+    OverviewEvaluator(OverviewInput input, SiteHealthEvidence evidence) {
         this.input = input;
-        this.names = names;
+        this.evidence = evidence;
         this.phrases = new OverviewPhrases(input);
-        RequestPathDiagnostics steps = new RequestPathDiagnostics(input);
-        ServiceFaultDiagnoser services = new ServiceFaultDiagnoser(input, phrases, steps);
-        NodeFaultDiagnoser ofNodes = new NodeFaultDiagnoser(input, phrases, services, steps);
-        List<Cause> ofSteps = steps.causes(services);
+        RequestPathDiagnostics pathDiagnostics = new RequestPathDiagnostics(input);
+        ServiceFaultDiagnoser services = new ServiceFaultDiagnoser(input, phrases, pathDiagnostics);
+        NodeFaultDiagnoser ofNodes = new NodeFaultDiagnoser(input, phrases, services, pathDiagnostics);
+        List<Cause> ofSteps = pathDiagnostics.causes(services);
         this.nodes = ofNodes.conditions();
         this.checked = new LinkedHashMap<>(services.conditions());
         // A name that is requested and has not even become a service is down too.
@@ -51,15 +51,16 @@ final class OverviewEvaluator {
                         ofSteps.stream(),
                         input.noted().stream()
                                 .filter(cause -> cause.kind() == CauseKind.SECOND_COPY
-                                        || (cause.kind() == CauseKind.GONE && !steps.replaces(cause))))
+                                        || (cause.kind() == CauseKind.GONE && !pathDiagnostics.replaces(cause))))
                 .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
         this.found = Stream.of(
                         ofNodes.causes(),
                         NotReadyDiagnostics.ofProxies(input, phrases),
                         ofSteps,
-                        CheckFailureGrouper.of(input, phrases, services, steps),
+                        CheckFailureGrouper.of(input, phrases, services, pathDiagnostics),
                         input.noted().stream()
-                                .filter(cause -> !steps.replaces(cause) && cause.kind() != CauseKind.ISOLATION)
+                                .filter(cause ->
+                                        !pathDiagnostics.replaces(cause) && cause.kind() != CauseKind.ISOLATION)
                                 .toList(),
                         services.causes(ofNodes.failed()))
                 .flatMap(List::stream)
@@ -74,12 +75,12 @@ final class OverviewEvaluator {
         List<Cause> causes = Stream.concat(
                         StartingContainerDiagnostics.named(found).stream()
                                 .flatMap(cause -> unlessExcused(cause).stream())
-                                .map(this::withItsWay),
-                        judged.values().stream().flatMap(name -> name.cause().stream()))
+                                .map(this::withRequestPath),
+                        verdicts.values().stream().flatMap(name -> name.cause().stream()))
                 .sorted(WORST_FIRST)
                 .toList();
         NotYetVerifiedSitesText unverified = new NotYetVerifiedSitesText(
-                judged.values().stream()
+                verdicts.values().stream()
                         .flatMap(name -> name.lacking().stream())
                         .toList(),
                 phrases);
@@ -102,7 +103,8 @@ final class OverviewEvaluator {
                 unverified.pending(),
                 RedeployAlertSuppression.NONE,
                 servedElsewhere());
-        return overview.allowing(RedeployAlertSuppression.of(input, overview, names.containers(), names.updating()));
+        return overview.allowing(
+                RedeployAlertSuppression.of(input, overview, evidence.containers(), evidence.updating()));
     }
 
     /** A container with Traefik's labels is reached only through its own node's Traefik. */
@@ -121,7 +123,7 @@ final class OverviewEvaluator {
                         .filter(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned())
                         .anyMatch(backend -> traefikRuns
                                 || !backend.node().equals(self)
-                                || !names.containers().contains(service.name())))
+                                || !evidence.containers().contains(service.name())))
                 .map(OverviewInput.OfService::name)
                 .collect(Collectors.toSet());
     }
@@ -136,25 +138,25 @@ final class OverviewEvaluator {
                                 .add(cause)));
         // A host that stays on its node has no checks. A dead proxy explains its failure.
         Condition unchecked = input.self().deadProxies().isEmpty() ? Condition.WELL : Condition.UNKNOWN;
-        Stream.of(checked.keySet(), names.evidence().keySet(), names.drained())
+        Stream.of(checked.keySet(), evidence.observations().keySet(), evidence.drained())
                 .flatMap(Set::stream)
                 .distinct()
-                .forEach(name -> judged.put(
+                .forEach(name -> verdicts.put(
                         name,
                         SiteHealthVerdict.of(
                                 name,
                                 checked.getOrDefault(name, unchecked),
                                 byName.getOrDefault(name, List.of()),
-                                names,
+                                evidence,
                                 input.now())));
     }
 
     /** A host without a service is listed only while it is out. */
     private Map<String, Condition> conditions() {
         Map<String, Condition> conditions = new LinkedHashMap<>();
-        judged.forEach((name, one) -> {
-            if (checked.containsKey(name) || one.condition() == Condition.DOWN || one.excused()) {
-                conditions.put(name, one.condition());
+        verdicts.forEach((name, verdict) -> {
+            if (checked.containsKey(name) || verdict.condition() == Condition.DOWN || verdict.excused()) {
+                conditions.put(name, verdict.condition());
             }
         });
         return conditions;
@@ -178,19 +180,21 @@ final class OverviewEvaluator {
     }
 
     private boolean isExcused(String name) {
-        SiteHealthVerdict one = judged.get(name);
-        return one != null && one.excused();
+        SiteHealthVerdict verdict = verdicts.get(name);
+        return verdict != null && verdict.excused();
     }
 
     /** Adds what lies on the request path to an outage that no finder explains. */
-    private Cause withItsWay(Cause cause) {
-        PathObservation way =
-                cause.kind() == CauseKind.SERVICE ? names.evidence().get(cause.subject()) : null;
-        if (way == null
-                || way.passes().isEmpty()
+    private Cause withRequestPath(Cause cause) {
+        PathObservation observation =
+                cause.kind() == CauseKind.SERVICE ? evidence.observations().get(cause.subject()) : null;
+        if (observation == null
+                || observation.passes().isEmpty()
                 || input.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
             return cause;
         }
-        return cause.worded(cause.effect(), cause.why() + ". " + (way.result().fails() ? way.account() : way.passes()));
+        return cause.worded(
+                cause.effect(),
+                cause.why() + ". " + (observation.result().fails() ? observation.account() : observation.passes()));
     }
 }

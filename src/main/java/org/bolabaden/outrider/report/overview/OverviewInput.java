@@ -124,7 +124,7 @@ public record OverviewInput(
      * @param planned whether it is drained or in a maintenance window
      * @param fault why its checks fail, if that is no fault of the backend
      * @param server its name in a followed HAProxy, as {@code backend/server}
-     * @param response the status with which the application itself has failed its last check
+     * @param failedStatus the status with which the application itself has failed its last check
      * @param undecided whether the proxy's own health check is about to take it out, or Outrider's to find it up
      */
     public record OfBackend(
@@ -138,7 +138,7 @@ public record OverviewInput(
             String why,
             Optional<NonBackendCheckFailure> fault,
             Optional<String> server,
-            OptionalInt response,
+            OptionalInt failedStatus,
             boolean undecided) {
         /** Creates the input for a backend that is no server of a followed HAProxy. */
         public OfBackend(
@@ -187,7 +187,7 @@ public record OverviewInput(
             return status == BackendVerdict.Status.DOWN;
         }
 
-        boolean isTrouble() {
+        boolean isFaulty() {
             return !planned && (isDown() || status == BackendVerdict.Status.HELD);
         }
     }

@@ -29,7 +29,7 @@ final class OverviewInputBuilder {
     }
 
     OverviewInput input() {
-        List<Cause> noted = Stream.concat(state.failures().stream(), state.findings().causes().stream())
+        List<Cause> noted = Stream.concat(state.failures().stream(), state.diagnosed().causes().stream())
                 .filter(cause -> !isAvertedByHaproxy(cause))
                 .filter(cause -> !SentinelFaultDeduplicator.includes(cause, services, state.now()))
                 .map(this::withLostWrites)
@@ -53,10 +53,10 @@ final class OverviewInputBuilder {
                 .map(cause -> new SuspectedPartition(cause.since(), cause.why()));
     }
 
-    SiteHealthEvidence names(Set<String> updating) {
+    SiteHealthEvidence evidence(Set<String> updating) {
         return new SiteHealthEvidence(
                 new SiteHealthEvaluator(state, services).all(),
-                state.edge().faults().stream()
+                state.proxyObservations().faults().stream()
                         .flatMap(fault -> fault.services().stream())
                         .collect(Collectors.toSet()),
                 updating,
@@ -85,12 +85,12 @@ final class OverviewInputBuilder {
 
     private Set<String> ofContainers() {
         return Stream.of(
-                        state.edge().labelled().stream(),
+                        state.proxyObservations().labelled().stream(),
                         state.plan().services().values().stream()
                                 .map(ServicePlan::service)
                                 .filter(service -> service.route().isPresent())
                                 .map(service -> service.name().value()),
-                        PlannedRouting.of(state.plan()).passed().stream()
+                        PlannedRouting.of(state.plan()).passthrough().stream()
                                 .map(passthrough -> passthrough.service().name().value()))
                 .flatMap(Function.identity())
                 .collect(Collectors.toSet());

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
  * @param host empty for a port
  * @param step the step to which the result belongs
  * @param seen the request and its response, or why there is none
- * @param next what to do; empty if nothing
+ * @param remedy what to do; empty if nothing
  * @param passes the middlewares and addresses on the request path, as a sentence; empty if they are not known
  * @param curl the command that shows the text of a bad response; empty without such a response
  * @param metByClients whether clients have failed too
@@ -23,7 +23,7 @@ public record PathObservation(
         Result result,
         RequestPathStep step,
         String seen,
-        String next,
+        String remedy,
         String passes,
         String curl,
         boolean metByClients) {
@@ -91,8 +91,8 @@ public record PathObservation(
 
     /** Creates evidence that has no response to show. */
     public PathObservation(
-            String name, String host, Result result, RequestPathStep step, String seen, String next, String passes) {
-        this(name, host, result, step, seen, next, passes, "", false);
+            String name, String host, Result result, RequestPathStep step, String seen, String remedy, String passes) {
+        this(name, host, result, step, seen, remedy, passes, "", false);
     }
 
     /** Returns evidence about the proxy's part of the request path, which needs no remedy. */
@@ -107,12 +107,12 @@ public record PathObservation(
 
     /** Returns this evidence with the command that shows the response's text. */
     public PathObservation shownBy(String command) {
-        return new PathObservation(name, host, result, step, seen, next, passes, command, metByClients);
+        return new PathObservation(name, host, result, step, seen, remedy, passes, command, metByClients);
     }
 
     /** Returns this evidence as of a failure that clients have met. */
     public PathObservation met() {
-        return new PathObservation(name, host, result, step, seen, next, passes, curl, true);
+        return new PathObservation(name, host, result, step, seen, remedy, passes, curl, true);
     }
 
     /** Returns what was seen, and what lies on the request path. */

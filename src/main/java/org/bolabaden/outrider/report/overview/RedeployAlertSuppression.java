@@ -10,9 +10,9 @@ import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * The part of an overview that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails its
- * checks, and its labels may differ from the other copy's. Such a fault is listed, but becomes no incident and reaches no
- * webhook during the update. Immutable and pure.
+ * The part of an overview that the running {@link RedeployGraceTimers} explain. While one copy is replaced, it fails
+ * its checks, and its labels may differ from the other copy's. Such a fault is listed, but becomes no incident and
+ * reaches no webhook during the update. Immutable and pure.
  *
  * @param containers the services that come from containers' labels
  * @param updating the names that are being updated, and are not down
@@ -22,7 +22,7 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     public static final RedeployAlertSuppression NONE = new RedeployAlertSuppression(Set.of(), Set.of(), Set.of());
 
     /** Docker waits ten seconds for a container to stop, and a large application needs a minute or more to start. */
-    public static final Duration MAX = Duration.ofMinutes(2);
+    public static final Duration MAX_UPDATE = Duration.ofMinutes(2);
 
     /** The reason of the drains that {@code outrider redeploy} makes. */
     public static final String REDEPLOY = "redeploy";
@@ -66,9 +66,9 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     /** A Compose project may have all the containers of its node. */
     private static boolean hasOnlyLostCopies(String node, OverviewInput input, Set<String> updating) {
         return input.nodes().stream()
-                        .anyMatch(one -> one.name().equals(node)
-                                && one.contact() == OverviewInput.Contact.ANSWERS
-                                && one.deadProxies().isEmpty())
+                        .anyMatch(other -> other.name().equals(node)
+                                && other.contact() == OverviewInput.Contact.ANSWERS
+                                && other.deadProxies().isEmpty())
                 && input.services().stream()
                         .filter(service -> service.backends().stream()
                                 .anyMatch(backend -> backend.node().equals(node)))

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.support.cause.Condition;
 
 /**
  * Times the updates that the nodes announce, by this node's own clock. An update excuses a name for
- * {@link RedeployAlertSuppression#MAX} at most, and no longer once its successor has served. It never excuses an outage
- * that was there before. Immutable and pure.
+ * {@link RedeployAlertSuppression#MAX_UPDATE} at most, and no longer once its successor has served. It never excuses an
+ * outage that was there before. Immutable and pure.
  *
  * @param down since when each name is down without an excuse
  */
@@ -38,26 +38,26 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
      * @param out whether the name is out
      * @param turned when it last went out or came back
      */
-    record Update(ContainerUpdateAnnouncement note, Instant since, boolean out, Instant turned, boolean over) {
+    record Update(ContainerUpdateAnnouncement announcement, Instant since, boolean out, Instant turned, boolean over) {
         Update at(ContainerUpdateAnnouncement next, Instant now) {
-            return next.equals(note) ? this : new Update(next, now, out, out ? turned : now, false);
+            return next.equals(announcement) ? this : new Update(next, now, out, out ? turned : now, false);
         }
 
         Update seen(boolean isOut, boolean copyFails, boolean broken, Instant now) {
             boolean served = !out && !isOut && !copyFails && hasLasted(turned, SERVED, now);
-            boolean done = note.step() == ContainerUpdatePhase.STARTED
+            boolean done = announcement.phase() == ContainerUpdatePhase.STARTED
                     && (served || (broken && hasLasted(since, OWN_ERRORS, now)));
-            return new Update(note, since, isOut, isOut == out ? turned : now, over || done);
+            return new Update(announcement, since, isOut, isOut == out ? turned : now, over || done);
         }
 
         boolean excuses(Instant now) {
             return !over
-                    && !(out && hasLasted(turned, RedeployAlertSuppression.MAX, now))
+                    && !(out && hasLasted(turned, RedeployAlertSuppression.MAX_UPDATE, now))
                     && !hasLasted(
                             since,
-                            note.step() == ContainerUpdatePhase.STOPPED
+                            announcement.phase() == ContainerUpdatePhase.STOPPED
                                     ? WITHOUT_SUCCESSOR
-                                    : RedeployAlertSuppression.MAX,
+                                    : RedeployAlertSuppression.MAX_UPDATE,
                             now);
         }
     }
@@ -67,20 +67,20 @@ public record RedeployGraceTimers(Map<String, Update> running, Map<String, Insta
     }
 
     /** Returns the state with the steps that are announced now. */
-    public RedeployGraceTimers hearing(Map<String, ContainerUpdateAnnouncement> announced, Instant now) {
+    public RedeployGraceTimers withAnnounced(Map<String, ContainerUpdateAnnouncement> announced, Instant now) {
         Map<String, Update> next = new HashMap<>();
-        announced.forEach((name, note) -> next.put(
+        announced.forEach((name, announcement) -> next.put(
                 name,
-                running.getOrDefault(name, new Update(note, now, false, now, false))
-                        .at(note, now)));
+                running.getOrDefault(name, new Update(announcement, now, false, now, false))
+                        .at(announcement, now)));
         return new RedeployGraceTimers(next, down);
     }
 
     /** Returns the names whose failure would now be a part of their update. */
     public Set<String> excused(Instant now) {
         return running.entrySet().stream()
-                .filter(one -> one.getValue().excuses(now)
-                        && !hasLasted(down.getOrDefault(one.getKey(), now), ANNOUNCEMENT_LAG, now))
+                .filter(entry -> entry.getValue().excuses(now)
+                        && !hasLasted(down.getOrDefault(entry.getKey(), now), ANNOUNCEMENT_LAG, now))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -62,13 +62,13 @@ public record RequestPathDestination(
                 Optional.empty());
     }
 
-    boolean isPassed() {
+    boolean isPassthrough() {
         return service.section() == RegistrySection.TCP;
     }
 
     /** Returns true if the requests go to the Traefik of the backend's node, and not to a port of the application. */
     boolean isRouted() {
-        return isPassed() || service.route().isPresent();
+        return isPassthrough() || service.route().isPresent();
     }
 
     /** Returns the step at which the backend's checks fail. */
@@ -79,7 +79,8 @@ public record RequestPathDestination(
                 && isRouted()) {
             return RequestPathStep.CERTIFICATE;
         }
-        boolean remote = isRouted() && backend.filter(one -> !one.local()).isPresent();
+        boolean remote =
+                isRouted() && backend.filter(candidate -> !candidate.local()).isPresent();
         return remote
                         && failure.filter(reason -> CheckFailureClassifier.NO_CONNECTION.contains(reason.kind()))
                                 .isPresent()

@@ -24,8 +24,8 @@ import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
- * Makes the causes for the names on whose request path a step fails. A backend whose checks fail because of such a step is no
- * cause of its own, so that the reader meets the first step that fails, and not its consequences.
+ * Makes the causes for the names on whose request path a step fails. A backend whose checks fail because of such a step
+ * is no cause of its own, so that the reader meets the first step that fails, and not its consequences.
  */
 final class RequestPathDiagnostics {
 
@@ -49,7 +49,7 @@ final class RequestPathDiagnostics {
                                 .add(name)));
         for (OfService service : input.services()) {
             for (OfBackend backend : service.backends()) {
-                if (backend.isTrouble()) {
+                if (backend.isFaulty()) {
                     faultsOf(service.name())
                             .filter(name -> explains(name, backend))
                             .findFirst()

@@ -54,19 +54,21 @@ public final class RequestPathTracer {
         }
         RequestPathDestination to = destination.get();
         boolean ofOwner = fault.fault().step().compareTo(RequestPathStep.HOP) >= 0;
-        // While a backend serves, the faults of its copies and of the host's other routers are not on the client's request path.
+        // While a backend serves, the faults of its copies and of the host's other routers are not on the client's
+        // request path.
         return fault.services().contains(to.service().name().value())
                 && (!ofOwner
                         || !to.serving()
                         || (fault.name().service().isPresent()
                                 && to.backend()
-                                        .filter(one -> one.node().value().equals(fault.node()))
+                                        .filter(candidate ->
+                                                candidate.node().value().equals(fault.node()))
                                         .isPresent()));
     }
 
     /** Returns true if the name has a service or a fault, so that there are steps to tell. */
-    public boolean isWanted() {
-        return destination.isPresent() || !faults.isEmpty() || failedVisit().isPresent();
+    public boolean isKnown() {
+        return destination.isPresent() || !faults.isEmpty() || failedProbe().isPresent();
     }
 
     /** Returns true if DNS could know the name. */
@@ -92,7 +94,7 @@ public final class RequestPathTracer {
         return way.map(PathObservation::curl).filter(command -> !command.isEmpty());
     }
 
-    private Optional<PathObservation> failedVisit() {
+    private Optional<PathObservation> failedProbe() {
         return way.filter(seen -> overview.causes().stream()
                 .anyMatch(cause -> (cause.kind() == CauseKind.VISIT || cause.kind() == CauseKind.FAILING)
                         && cause.subject().equals(seen.name())));
@@ -101,7 +103,8 @@ public final class RequestPathTracer {
     private Optional<StepResult> unverified(RequestPathStep step) {
         return way.filter(seen -> seen.step() == step && overview.unverified().contains(seen.name()))
                 .map(seen -> StepResult.unknown(
-                        step, "not verified: " + seen.account() + (seen.next().isEmpty() ? "" : ". " + seen.next())));
+                        step,
+                        "not verified: " + seen.account() + (seen.remedy().isEmpty() ? "" : ". " + seen.remedy())));
     }
 
     private Optional<StepResult> failure(RequestPathStep step) {
@@ -110,9 +113,9 @@ public final class RequestPathTracer {
                 .filter(fault -> fault.step() == step)
                 .findFirst()
                 .map(fault -> StepResult.failed(step, fault.why(), fault.next()))
-                .or(() -> failedVisit()
+                .or(() -> failedProbe()
                         .filter(seen -> seen.step() == step)
-                        .map(seen -> StepResult.failed(step, seen.account(), seen.next())))
+                        .map(seen -> StepResult.failed(step, seen.account(), seen.remedy())))
                 .or(() -> causeOfOutage()
                         .filter(cause -> cause.kind() != CauseKind.VISIT)
                         .filter(cause -> stepOf(cause) == step)
@@ -181,11 +184,11 @@ public final class RequestPathTracer {
     }
 
     private StepResult certificate(RequestPathDestination destination) {
-        if (destination.isPassed()) {
+        if (destination.isPassthrough()) {
             return StepResult.notNeeded(
                     RequestPathStep.CERTIFICATE, "the container's node presents its own certificate");
         }
-        return Optional.ofNullable(state.edge().certificates().get(host))
+        return Optional.ofNullable(state.proxyObservations().certificates().get(host))
                 .map(shown -> StepResult.passed(RequestPathStep.CERTIFICATE, shown))
                 .orElse(StepResult.unknown(
                         RequestPathStep.CERTIFICATE, "this node has seen no certificate for the name"));
@@ -193,8 +196,10 @@ public final class RequestPathTracer {
 
     private StepResult router(RequestPathDestination destination) {
         String self = state.self().name();
-        if (destination.isPassed()
-                || state.edge().routed().contains(destination.service().name().value())) {
+        if (destination.isPassthrough()
+                || state.proxyObservations()
+                        .routed()
+                        .contains(destination.service().name().value())) {
             return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
         }
         if (way.filter(seen -> seen.result().passes() || seen.result() == PathObservation.Result.ERRORS)
@@ -223,9 +228,9 @@ public final class RequestPathTracer {
                         .isEmpty()) {
             return StepResult.unknown(RequestPathStep.HOP, "no request goes to " + backend.node() + " now");
         }
-        String how = destination.isPassed()
+        String how = destination.isPassthrough()
                 ? "passed through"
-                : state.edge().hops().stream()
+                : state.proxyObservations().hops().stream()
                         .filter(hop -> hop.node().equals(backend.node()))
                         .min(Comparator.comparing(HopToPeerEntryPoint::scheme))
                         .map(hop -> (hop.kind() == HopToPeerEntryPoint.Kind.PROXY ? "by the PROXY hop" : "by headers")
@@ -260,7 +265,7 @@ public final class RequestPathTracer {
         if (destination.serving()) {
             return StepResult.passed(
                     RequestPathStep.CONTAINER,
-                    destination.isPassed()
+                    destination.isPassthrough()
                             ? "its node announces the container; TLS passthrough has no health checks"
                             : "it passes its checks");
         }

@@ -22,7 +22,7 @@ final class SentinelFaultDeduplicator {
                         .flatMap(service -> service.backends().stream())
                         .filter(backend -> cause.about().backend().equals(Optional.of(backend.name())))
                         .anyMatch(backend -> backend.planned()
-                                || backend.isTrouble()
+                                || backend.isFaulty()
                                 || now.isBefore(backend.since().plus(RETURNING)));
     }
 }

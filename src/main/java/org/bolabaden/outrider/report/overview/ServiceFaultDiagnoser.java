@@ -29,13 +29,13 @@ final class ServiceFaultDiagnoser {
 
     private final OverviewInput input;
     private final OverviewPhrases phrases;
-    private final RequestPathDiagnostics names;
+    private final RequestPathDiagnostics pathDiagnostics;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
     /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
-    ServiceFaultDiagnoser(OverviewInput input, OverviewPhrases phrases, RequestPathDiagnostics names) {
-        this.names = names;
+    ServiceFaultDiagnoser(OverviewInput input, OverviewPhrases phrases, RequestPathDiagnostics pathDiagnostics) {
+        this.pathDiagnostics = pathDiagnostics;
         this.input = input;
         this.phrases = phrases;
         input.services().forEach(service -> conditions.put(service.name(), condition(service)));
@@ -64,7 +64,7 @@ final class ServiceFaultDiagnoser {
                 .filter(backend -> !input.isOutOfSight(backend.node()))
                 .toList();
         if (seen.stream().anyMatch(backend -> backend.serving() && !backend.isDown()) || isFailingOver(seen)) {
-            return service.panic().isPresent() || seen.stream().anyMatch(OfBackend::isTrouble)
+            return service.panic().isPresent() || seen.stream().anyMatch(OfBackend::isFaulty)
                     ? Condition.TROUBLE
                     : Condition.WELL;
         }
@@ -98,16 +98,16 @@ final class ServiceFaultDiagnoser {
                 .map(Cause::subject)
                 .collect(Collectors.toSet());
         for (OfService service : input.services()) {
-            List<OfBackend> troubles = service.backends().stream()
+            List<OfBackend> faulty = service.backends().stream()
                     .filter(backend ->
-                            backend.isTrouble() && !isExplained(backend, failed) && !input.isOutOfSight(backend.node()))
+                            backend.isFaulty() && !isExplained(backend, failed) && !input.isOutOfSight(backend.node()))
                     .toList();
             if (!isDown(service.name()) || service.deadProxy().isPresent()) {
                 service.panic().ifPresent(why -> causes.add(panic(service, why)));
-                troubles.forEach(backend -> causes.add(ofBackend(service, backend)));
+                faulty.forEach(backend -> causes.add(ofBackend(service, backend)));
             } else if (service.dependsOn().stream().noneMatch(this::isDown)
-                    && !names.replaces(service)
-                    && (!troubles.isEmpty()
+                    && !pathDiagnostics.replaces(service)
+                    && (!faulty.isEmpty()
                             || service.backends().stream().noneMatch(backend -> isExplained(backend, failed)))) {
                 if (!stopped.contains(service.name())) {
                     causes.add(down(service));
@@ -118,7 +118,9 @@ final class ServiceFaultDiagnoser {
     }
 
     private boolean isExplained(OfBackend backend, Set<String> failed) {
-        return failed.contains(backend.node()) || names.leavesCheckFault(backend) || names.replaces(backend);
+        return failed.contains(backend.node())
+                || pathDiagnostics.leavesCheckFault(backend)
+                || pathDiagnostics.replaces(backend);
     }
 
     private Cause down(OfService service) {
@@ -126,11 +128,11 @@ final class ServiceFaultDiagnoser {
         List<String> down = withDependents(Set.of(service.name()));
         List<String> others = down.stream().skip(1).toList();
         boolean dead = all.stream().allMatch(OfBackend::isDown);
-        Optional<String> response = commonAnswer(all);
+        Optional<String> common = commonResponse(all);
         String effect = all.isEmpty()
                 ? "no node runs a container for it"
-                : dead ? response.orElse("no healthy backend") : "no backend takes new sessions";
-        String look = response.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
+                : dead ? common.orElse("no healthy backend") : "no backend takes new sessions";
+        String remedy = common.isPresent() ? "Read the application's log. " : "Look at its backends and their logs. ";
         return new Cause(
                 CauseKind.SERVICE,
                 service.name(),
@@ -139,18 +141,18 @@ final class ServiceFaultDiagnoser {
                 effect + (others.isEmpty() ? "" : ", which also affects " + phrases.services(others)),
                 all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
                 all.stream()
-                        .flatMap(backend -> names.ofContainer(backend).stream())
+                        .flatMap(backend -> pathDiagnostics.ofContainer(backend).stream())
                         .map(RequestPathStepFault::next)
                         .findFirst()
-                        .orElse((dead ? look : "") + "'outrider explain " + service.name() + "' says more."),
+                        .orElse((dead ? remedy : "") + "'outrider explain " + service.name() + "' says more."),
                 dead ? lastChange(all) : input.now(),
                 Cause.About.ofService(service.name()),
                 down);
     }
 
-    private static Optional<String> commonAnswer(List<OfBackend> backends) {
+    private static Optional<String> commonResponse(List<OfBackend> backends) {
         List<OptionalInt> responses =
-                backends.stream().map(OfBackend::response).distinct().toList();
+                backends.stream().map(OfBackend::failedStatus).distinct().toList();
         return responses.size() == 1 && responses.getFirst().isPresent()
                 ? Optional.of((backends.size() == 1 ? "its backend answers " : "all its backends answer ")
                         + responses.getFirst().getAsInt())
@@ -158,7 +160,10 @@ final class ServiceFaultDiagnoser {
     }
 
     private String why(OfBackend backend) {
-        return names.ofContainer(backend).map(RequestPathStepFault::why).orElse(backend.name() + ": " + backend.why());
+        return pathDiagnostics
+                .ofContainer(backend)
+                .map(RequestPathStepFault::why)
+                .orElse(backend.name() + ": " + backend.why());
     }
 
     private Instant lastChange(List<OfBackend> backends) {
@@ -207,7 +212,8 @@ final class ServiceFaultDiagnoser {
                         + (backend.isDown() ? " is down" : " is flapping"),
                 "",
                 why(backend),
-                names.ofContainer(backend)
+                pathDiagnostics
+                        .ofContainer(backend)
                         .map(RequestPathStepFault::next)
                         .orElse("Look at that backend and its log. 'outrider probe " + service.name()
                                 + "' checks it again."),

@@ -31,10 +31,12 @@ public final class ServiceHostNameIndex {
         Map<String, List<Service>> all = new LinkedHashMap<>();
         BiConsumer<String, Service> add = (host, service) ->
                 all.computeIfAbsent(host, _ -> new ArrayList<>()).add(service);
-        plan.services().values().forEach(one -> of(one.service()).forEach(host -> add.accept(host, one.service())));
+        plan.services()
+                .values()
+                .forEach(planned -> of(planned.service()).forEach(host -> add.accept(host, planned.service())));
         PlannedRouting.of(plan)
-                .passed()
-                .forEach(one -> add.accept(one.copies().name().host(), one.service()));
+                .passthrough()
+                .forEach(passthrough -> add.accept(passthrough.copies().name().host(), passthrough.service()));
         return all;
     }
 }

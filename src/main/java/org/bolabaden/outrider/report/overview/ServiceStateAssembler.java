@@ -32,21 +32,21 @@ record ServiceStateAssembler(NodeState state) {
         return Stream.concat(
                         state.plan().services().values().stream()
                                 .map(service -> service(service, state.proxies().served(service))),
-                        PlannedRouting.of(state.plan()).passed().stream().map(this::passed))
+                        PlannedRouting.of(state.plan()).passthrough().stream().map(this::ofPassthrough))
                 .toList();
     }
 
     /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */
     static boolean servesBesidePrimary(ServicePlan service, BackendsReceivingTraffic proxies) {
-        if (!service.exclusive() || service.servers().stream().noneMatch(ServerPlan::serving)) {
+        if (!service.singlePrimary() || service.servers().stream().noneMatch(ServerPlan::serving)) {
             return false;
         }
         BackendsReceivingTraffic.Served served = proxies.served(service);
         return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
     }
 
-    private OverviewInput.OfService service(ServicePlan one, BackendsReceivingTraffic.Served served) {
-        Service service = one.service();
+    private OverviewInput.OfService service(ServicePlan plan, BackendsReceivingTraffic.Served served) {
+        Service service = plan.service();
         boolean site = service.section() == RegistrySection.HTTP;
         Optional<String> deadProxy = state.self().deadProxies().containsKey(OverviewInput.HAPROXY)
                         && !served.servers().isEmpty()
@@ -56,14 +56,14 @@ record ServiceStateAssembler(NodeState state) {
         return new OverviewInput.OfService(
                 service.name().value(),
                 site,
-                one.servers().stream()
+                plan.servers().stream()
                         .filter(server -> isExpected(server.backend())
                                 || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
                         .map(server -> backend(
                                 server, deadProxy.isPresent() ? BackendsReceivingTraffic.Served.AS_PLANNED : served))
                         .toList(),
                 service.dependsOn().stream().map(ServiceName::value).toList(),
-                one.panic(),
+                plan.panic(),
                 deadProxy);
     }
 
@@ -76,18 +76,18 @@ record ServiceStateAssembler(NodeState state) {
                 || backend.isPaused();
     }
 
-    private OverviewInput.OfService passed(PassthroughService passthrough) {
+    private OverviewInput.OfService ofPassthrough(PassthroughService passthrough) {
         List<OverviewInput.OfBackend> backends = passthrough.byBackend().entrySet().stream()
-                .map(one -> new OverviewInput.OfBackend(
-                        one.getKey().id().endpoint().toString(),
-                        one.getKey().node().value(),
-                        one.getValue().status(),
-                        one.getValue().serves(),
+                .map(entry -> new OverviewInput.OfBackend(
+                        entry.getKey().id().endpoint().toString(),
+                        entry.getKey().node().value(),
+                        entry.getValue().status(),
+                        entry.getValue().serves(),
                         false,
-                        one.getValue().drained()
-                                || state.planned().reason(one.getKey().node()).isPresent(),
+                        entry.getValue().drained()
+                                || state.planned().reason(entry.getKey().node()).isPresent(),
                         state.now(),
-                        one.getValue().why()))
+                        entry.getValue().why()))
                 .toList();
         Optional<String> deadProxy =
                 Optional.of(OverviewInput.TRAEFIK).filter(state.self().deadProxies()::containsKey);
@@ -112,7 +112,7 @@ record ServiceStateAssembler(NodeState state) {
                 out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
                 out.map(BackendsReceivingTraffic.Out::reason)
                         .orElse(verdict.up() ? served.reason(server) : verdict.reason()),
-                failure.map(_ -> state.findings().checks().get(backend.id())),
+                failure.map(_ -> state.diagnosed().checks().get(backend.id())),
                 backend.followed().map(FollowedServer::fullName),
                 failure.stream()
                         .filter(reason -> reason.kind().equals(FailureReason.Kind.STATUS)

@@ -32,10 +32,10 @@ final class SiteHealthEvaluator {
 
     SiteHealthEvaluator(NodeState state, List<OverviewInput.OfService> services) {
         this.state = state;
-        Map<String, List<PathObservation>> ways =
-                state.edge().ways().stream().collect(Collectors.groupingBy(PathObservation::name));
+        Map<String, List<PathObservation>> observations =
+                state.proxyObservations().paths().stream().collect(Collectors.groupingBy(PathObservation::name));
         for (OverviewInput.OfService service : services) {
-            PathObservation own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
+            PathObservation own = weigh(service.name(), observations.getOrDefault(service.name(), List.of()));
             byName.put(
                     service.name(), besideCopies(service, ofOwners(service, own).orElse(own)));
         }
@@ -44,7 +44,7 @@ final class SiteHealthEvaluator {
                 .forEach(service ->
                         byName.computeIfPresent(service.service().name().value(), (_, own) -> unplanned(own)));
         rowsWithoutService()
-                .forEach(row -> ofRow(row, ways.getOrDefault(row.host(), List.of()))
+                .forEach(row -> ofRow(row, observations.getOrDefault(row.host(), List.of()))
                         .ifPresent(found -> byName.putIfAbsent(row.host(), found)));
     }
 
@@ -54,33 +54,35 @@ final class SiteHealthEvaluator {
     }
 
     /** A failure on any request path counts. Otherwise each host needs one proxy that was seen to serve it. */
-    private static PathObservation weigh(String name, List<PathObservation> ways) {
-        if (ways.size() < 2) {
-            return ways.isEmpty()
+    private static PathObservation weigh(String name, List<PathObservation> observations) {
+        if (observations.size() < 2) {
+            return observations.isEmpty()
                     ? PathObservation.of(name, "", Result.PENDING, "no request has been answered yet")
-                    : ways.getFirst();
+                    : observations.getFirst();
         }
-        PathObservation worst = Collections.min(ways, WORST_FIRST);
+        PathObservation worst = Collections.min(observations, WORST_FIRST);
         if (worst.result().fails()) {
-            return worst.result() == Result.FAILED && ways.stream().anyMatch(way -> way.result() == Result.ANSWERED)
-                    ? worst.with(Result.PARTLY_FAILED, worst.step(), worst.seen(), worst.next())
+            return worst.result() == Result.FAILED
+                            && observations.stream().anyMatch(observation -> observation.result() == Result.ANSWERED)
+                    ? worst.with(Result.PARTLY_FAILED, worst.step(), worst.seen(), worst.remedy())
                     : worst;
         }
         Map<String, PathObservation> best = new LinkedHashMap<>();
-        ways.forEach(way -> best.merge(way.host(), way, BinaryOperator.maxBy(WORST_FIRST)));
+        observations.forEach(
+                observation -> best.merge(observation.host(), observation, BinaryOperator.maxBy(WORST_FIRST)));
         return Collections.min(best.values(), WORST_FIRST);
     }
 
     /** The container's node sees more of the request path than this one, so its words come first. */
     private Optional<PathObservation> ofOwners(OverviewInput.OfService service, PathObservation own) {
-        if (state.edge().ofOwners().isEmpty()) {
+        if (state.proxyObservations().ofOwners().isEmpty()) {
             return Optional.empty();
         }
         Set<String> serving = service.backends().stream()
                 .filter(OverviewInput.OfBackend::serving)
                 .map(OverviewInput.OfBackend::node)
                 .collect(Collectors.toSet());
-        List<OverviewInput.OfName> failing = state.edge().ofOwners().stream()
+        List<OverviewInput.OfName> failing = state.proxyObservations().ofOwners().stream()
                 .filter(name -> name.services().contains(service.name()) && serving.contains(name.node()))
                 .toList();
         Result result =
@@ -115,10 +117,10 @@ final class SiteHealthEvaluator {
                 .filter(backend ->
                         !backend.serving() && !backend.planned() && backend.status() == BackendVerdict.Status.UP)
                 .filter(backend -> !backend.node().equals(state.self().name()))
-                .anyMatch(backend -> state.edge().ofOwners().stream()
+                .anyMatch(backend -> state.proxyObservations().ofOwners().stream()
                         .noneMatch(name -> name.node().equals(backend.node())
                                 && name.services().contains(service.name())));
-        return spare ? seen.with(Result.ERRORS, seen.step(), seen.seen(), seen.next()) : seen;
+        return spare ? seen.with(Result.ERRORS, seen.step(), seen.seen(), seen.remedy()) : seen;
     }
 
     private boolean isPoolOfRoutes(OverviewInput.OfService service) {
@@ -154,14 +156,14 @@ final class SiteHealthEvaluator {
     }
 
     /** Returns nothing for a name that this node need not serve: its node is drained, or keeps it at home. */
-    private Optional<PathObservation> ofRow(RequestedName row, List<PathObservation> ways) {
+    private Optional<PathObservation> ofRow(RequestedName row, List<PathObservation> observations) {
         NodeName node = row.node().orElseThrow();
         if (state.planned().reason(node).isPresent()
-                || (ways.isEmpty() && row.refusal().isPresent())) {
+                || (observations.isEmpty() && row.refusal().isPresent())) {
             return Optional.empty();
         }
-        if (!ways.isEmpty() || node.value().equals(state.self().name())) {
-            return Optional.of(weigh(row.host(), ways));
+        if (!observations.isEmpty() || node.value().equals(state.self().name())) {
+            return Optional.of(weigh(row.host(), observations));
         }
         return Optional.of(new PathObservation(
                 row.host(),

@@ -6,14 +6,14 @@ import java.util.Set;
 /**
  * What is known of the names beyond their checks.
  *
- * @param evidence the deciding evidence of each name; one that has none is judged by its checks alone
+ * @param observations the deciding evidence of each name; one that has none is judged by its checks alone
  * @param contradicted the services against which a handshake or Docker speaks
  * @param updating the names whose containers are being replaced, and whose time for that has not run out
  * @param drained the services that only drained nodes carry
  * @param containers the services that come from containers' labels
  */
 record SiteHealthEvidence(
-        Map<String, PathObservation> evidence,
+        Map<String, PathObservation> observations,
         Set<String> contradicted,
         Set<String> updating,
         Set<String> drained,

@@ -29,18 +29,18 @@ record SiteHealthVerdict(
      * @param found the faults that concern it, the worst first
      */
     static SiteHealthVerdict of(
-            String name, Condition checked, List<Cause> found, SiteHealthEvidence facts, Instant now) {
+            String name, Condition checked, List<Cause> found, SiteHealthEvidence evidence, Instant now) {
         List<Cause> outages =
                 found.stream().filter(cause -> cause.down().contains(name)).toList();
         boolean seemsServed = outages.isEmpty() && (checked == Condition.WELL || checked == Condition.TROUBLE);
         Optional<PathObservation> way =
-                Optional.ofNullable(facts.evidence().get(name)).filter(_ -> seemsServed);
-        Optional<Cause> seen = way.flatMap(evidence -> failure(evidence, now));
+                Optional.ofNullable(evidence.observations().get(name)).filter(_ -> seemsServed);
+        Optional<Cause> seen = way.flatMap(seenNow -> failure(seenNow, now));
         List<Cause> failures = Stream.concat(outages.stream(), seen.stream()).toList();
-        if (facts.drained().contains(name) && (checked == Condition.DOWN || !failures.isEmpty())) {
+        if (evidence.drained().contains(name) && (checked == Condition.DOWN || !failures.isEmpty())) {
             return excused(Optional.empty());
         }
-        if (facts.updating().contains(name)
+        if (evidence.updating().contains(name)
                 && !failures.isEmpty()
                 && failures.stream().map(Cause::kind).allMatch(OF_AN_UPDATE::contains)) {
             return excused(Optional.of(updating(name, failures.getFirst(), now)));
@@ -53,28 +53,28 @@ record SiteHealthVerdict(
                     Optional.empty());
         }
         Optional<PathObservation> lacking =
-                way.filter(evidence -> !evidence.result().passes());
-        boolean trouble = checked == Condition.TROUBLE
+                way.filter(seenNow -> !seenNow.result().passes());
+        boolean degraded = checked == Condition.TROUBLE
                 || !found.isEmpty()
-                || facts.contradicted().contains(name);
+                || evidence.contradicted().contains(name);
         Condition otherwise = lacking.isPresent() ? Condition.UNKNOWN : Condition.WELL;
-        return new SiteHealthVerdict(trouble ? Condition.TROUBLE : otherwise, Optional.empty(), false, lacking);
+        return new SiteHealthVerdict(degraded ? Condition.TROUBLE : otherwise, Optional.empty(), false, lacking);
     }
 
     private static SiteHealthVerdict excused(Optional<Cause> cause) {
         return new SiteHealthVerdict(Condition.PLANNED, cause, true, Optional.empty());
     }
 
-    private static Optional<Cause> failure(PathObservation way, Instant now) {
-        String name = way.name();
-        return switch (way.result()) {
+    private static Optional<Cause> failure(PathObservation observation, Instant now) {
+        String name = observation.name();
+        return switch (observation.result()) {
             case FAILED ->
                 Optional.of(Cause.ofOutage(
                         CauseKind.VISIT,
                         name,
                         name + " fails through the proxy",
-                        way.account(),
-                        way.next(),
+                        observation.account(),
+                        observation.remedy(),
                         now,
                         List.of(name)));
             case PARTLY_FAILED ->
@@ -82,16 +82,16 @@ record SiteHealthVerdict(
                         CauseKind.VISIT,
                         name,
                         "some routes or new connections to " + name + " fail",
-                        way.account(),
-                        way.next(),
+                        observation.account(),
+                        observation.remedy(),
                         now));
             case ERRORS ->
                 Optional.of(Cause.ofService(
                         CauseKind.FAILING,
                         name,
                         "some requests for " + name + " fail",
-                        way.account(),
-                        way.next(),
+                        observation.account(),
+                        observation.remedy(),
                         now));
             case UNVERIFIED, PENDING, SPARED, ANSWERED -> Optional.empty();
         };

@@ -24,29 +24,30 @@ public final class SitesBeingRedeployed {
     public static Map<String, ContainerUpdateAnnouncement> of(Plan plan, List<Set<String>> reports) {
         Map<String, ContainerUpdateAnnouncement> steps = new HashMap<>();
         ContainerUpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
-                .forEach((note, requests) ->
-                        names(plan, new LabelledNames(requests)).forEach(name -> steps.putIfAbsent(name, note)));
+                .forEach((announcement, requests) -> names(plan, new LabelledNames(requests))
+                        .forEach(name -> steps.putIfAbsent(name, announcement)));
         PlannedRouting.of(plan).gone().all().stream()
-                .filter(gone -> gone.isDown() && gone.missing().absence() == GoneReason.CRASHED)
+                .filter(gone -> gone.isDown() && gone.note().reason() == GoneReason.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));
         return steps;
     }
 
-    private static Stream<String> names(Plan plan, LabelledNames asked) {
+    private static Stream<String> names(Plan plan, LabelledNames labelled) {
         Set<String> served = ServiceHostNameIndex.of(plan).keySet();
         return Stream.of(
                         plan.services().values().stream()
                                 .map(ServicePlan::service)
-                                .filter(asked::make)
+                                .filter(labelled::make)
                                 .map(service -> service.name().value()),
-                        PlannedRouting.of(plan).passed().stream()
-                                .filter(one -> asked.name(one.copies().name().host()))
-                                .map(one -> one.service().name().value()),
+                        PlannedRouting.of(plan).passthrough().stream()
+                                .filter(passthrough -> labelled.name(
+                                        passthrough.copies().name().host()))
+                                .map(passthrough -> passthrough.service().name().value()),
                         PlannedRouting.of(plan).gone().all().stream()
-                                .filter(gone -> asked.include(
-                                        gone.name().asker(), gone.name().host()))
+                                .filter(gone -> labelled.include(
+                                        gone.name().requester(), gone.name().host()))
                                 .map(gone -> gone.service().value()),
-                        asked.hosts().filter(host -> !served.contains(host)))
+                        labelled.hosts().filter(host -> !served.contains(host)))
                 .flatMap(Function.identity());
     }
 }

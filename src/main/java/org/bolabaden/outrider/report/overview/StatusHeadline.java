@@ -56,22 +56,21 @@ record StatusHeadline(Condition condition, String text) {
         if (socket.isPresent()) {
             return new StatusHeadline(Condition.TROUBLE, socket.get().title());
         }
-        long troubles =
-                causes.stream().filter(cause -> cause.condition().isBad()).count();
+        long faults = causes.stream().filter(cause -> cause.condition().isBad()).count();
         StatusHeadline served = served(
                 phrases,
                 services,
                 RedeployAlertSuppression.updating(causes),
                 unverified,
-                troubles > 0 || causes.stream().anyMatch(cause -> cause.kind().degrades()));
+                faults > 0 || causes.stream().anyMatch(cause -> cause.kind().degrades()));
         if (worst.isEmpty()) {
             return served;
         }
         return new StatusHeadline(
                 Collections.min(List.of(served.condition, worst.get().condition())),
                 served.text + "; "
-                        + (troubles > 1
-                                ? troubles + " things need a look"
+                        + (faults > 1
+                                ? faults + " things need a look"
                                 : worst.get().title()));
     }
 
@@ -106,7 +105,7 @@ record StatusHeadline(Condition condition, String text) {
             Map<String, Condition> services,
             List<String> updating,
             NotYetVerifiedSitesText unverified,
-            boolean trouble) {
+            boolean degraded) {
         Set<String> lacking = Set.copyOf(unverified.names());
         List<String> unknown = named(services, Condition.UNKNOWN).stream()
                 .filter(name -> !lacking.contains(name))
@@ -127,18 +126,18 @@ record StatusHeadline(Condition condition, String text) {
             return new StatusHeadline(Condition.PLANNED, are(phrases, planned) + " offline for planned maintenance");
         }
         if (!lacking.isEmpty()) {
-            return new StatusHeadline(Condition.UNKNOWN, (trouble ? "" : "All checks pass; ") + unverified.sentence());
+            return new StatusHeadline(Condition.UNKNOWN, (degraded ? "" : "All checks pass; ") + unverified.sentence());
         }
-        return new StatusHeadline(Condition.WELL, trouble ? "All " + phrases.noun() + "s are up" : "All is well");
+        return new StatusHeadline(Condition.WELL, degraded ? "All " + phrases.noun() + "s are up" : "All is well");
     }
 
     private static String are(OverviewPhrases phrases, List<String> services) {
         return phrases.services(services) + (services.size() == 1 ? " is" : " are");
     }
 
-    private static List<String> named(Map<String, Condition> services, Condition desired) {
+    private static List<String> named(Map<String, Condition> services, Condition condition) {
         return services.entrySet().stream()
-                .filter(one -> one.getValue() == desired)
+                .filter(entry -> entry.getValue() == condition)
                 .map(Map.Entry::getKey)
                 .toList();
     }

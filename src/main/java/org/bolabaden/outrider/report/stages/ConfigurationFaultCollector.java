@@ -54,7 +54,7 @@ final class ConfigurationFaultCollector {
                 "Check that this node can access the Git repository named in distribution.yaml.");
         found.add(
                 CauseKind.EDITION,
-                stages.editions().fault(),
+                stages.replication().fault(),
                 "services.yaml cannot be synchronised between the nodes",
                 "Fix that error. 'outrider peers' shows which nodes run another version of the file.");
         found.add(
@@ -110,8 +110,8 @@ final class ConfigurationFaultCollector {
         return found.causes;
     }
 
-    private void add(CauseKind kind, Optional<String> why, String title, String next) {
-        why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
+    private void add(CauseKind kind, Optional<String> why, String title, String remedy) {
+        why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, remedy, now)));
     }
 
     /**
@@ -119,10 +119,10 @@ final class ConfigurationFaultCollector {
      */
     private void add(DnsStatus status, Optional<DnsSettings> settings) {
         CauseKind kind = CauseKind.DNS;
-        if (status.trouble().isPresent() && settings.isPresent()) {
+        if (status.fault().isPresent() && settings.isPresent()) {
             add(
                     kind,
-                    status.complaint(),
+                    status.faultText(),
                     "this node cannot change or withdraw its public DNS records",
                     "If the provider refuses this node, "
                             + credentials(settings.get().provider())
@@ -130,7 +130,7 @@ final class ConfigurationFaultCollector {
         } else {
             add(
                     kind,
-                    status.complaint(),
+                    status.faultText(),
                     "the public DNS records are incorrect",
                     "'outrider dns plan' shows what differs.");
         }

@@ -26,18 +26,19 @@ record DeadNodeDnsRemedy(Stages stages, NodeName self) {
     /** Returns the remedy for that node, or an empty text. */
     String of(NodeName node) {
         Peers peers = stages.peers().fleet();
-        Optional<DnsSettings.Withdrawal> rules = stages.settings().dns().map(DnsSettings::withdrawal);
+        Optional<DnsSettings.Withdrawal> withdrawal = stages.settings().dns().map(DnsSettings::withdrawal);
         if (peers.of(node).filter(this::isDead).isPresent()) {
-            boolean majority = 2 * (peers.alive().size() + 1) > peers.members().size() + 1;
+            boolean majority = 2 * (peers.alive().size() + 1) > peers.all().size() + 1;
             return remedy(
                     node,
                     majority
-                            && rules.flatMap(DnsSettings.Withdrawal::deadPeersAfter)
+                            && withdrawal
+                                    .flatMap(DnsSettings.Withdrawal::deadPeersAfter)
                                     .isPresent(),
                     true);
         }
         return hasDeadEdge(node, peers)
-                ? remedy(node, rules.flatMap(DnsSettings.Withdrawal::edge).isPresent(), false)
+                ? remedy(node, withdrawal.flatMap(DnsSettings.Withdrawal::edge).isPresent(), false)
                 : "";
     }
 
@@ -50,10 +51,10 @@ record DeadNodeDnsRemedy(Stages stages, NodeName self) {
 
     private boolean hasDeadEdge(NodeName node, Peers peers) {
         return node.equals(self)
-                ? !peers.members().isEmpty() && stages.deadProxies().containsKey(OverviewInput.TRAEFIK)
+                ? !peers.all().isEmpty() && stages.deadProxies().containsKey(OverviewInput.TRAEFIK)
                 : peers.of(node)
                         .filter(Peer::up)
-                        .flatMap(Peer::view)
+                        .flatMap(Peer::lastReport)
                         .filter(report -> report.deadProxies().containsKey(OverviewInput.TRAEFIK))
                         .isPresent();
     }
@@ -112,7 +113,7 @@ record DeadNodeDnsRemedy(Stages stages, NodeName self) {
                 : stages.peers()
                         .fleet()
                         .of(node)
-                        .flatMap(Peer::view)
+                        .flatMap(Peer::lastReport)
                         .map(NodeReport::addresses)
                         .orElse(List.of());
         Optional<String> written = Optional.ofNullable(stages.services().nodes().get(node))

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 final class FirewalledPorts {
     static final String FILE = "closed-ports";
 
-    private static final int MAX = 1 << 16;
+    private static final int MAX_BYTES = 1 << 16;
     private static final int MAX_TEXT = 500;
 
     private FirewalledPorts() {}
@@ -52,7 +52,7 @@ final class FirewalledPorts {
             return Stream.empty();
         }
         try (InputStream text = Files.newInputStream(file)) {
-            return new String(text.readNBytes(MAX), StandardCharsets.UTF_8).lines();
+            return new String(text.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).lines();
         } catch (IOException justRemoved) {
             return Stream.empty();
         }

@@ -13,24 +13,24 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
     private static final String TRAEFIKS_ERROR = "answered with 500";
 
-    PathObservation addedTo(PathObservation way) {
-        return remedy(way.host(), way.seen())
-                .map(next -> way.with(way.result(), way.step(), way.seen(), next))
-                .orElse(way);
+    PathObservation addedTo(PathObservation observation) {
+        return remedy(observation.host(), observation.seen())
+                .map(remedy -> observation.with(observation.result(), observation.step(), observation.seen(), remedy))
+                .orElse(observation);
     }
 
     SiteRequestPathFault addedTo(SiteRequestPathFault name) {
         RequestPathStepFault fault = name.fault();
         return remedy(name.host(), fault.why())
-                .map(next -> new RequestPathStepFault(
-                        fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
+                .map(remedy -> new RequestPathStepFault(
+                        fault.step(), fault.kind(), fault.title(), fault.why(), remedy, fault.outage()))
                 .map(better -> new SiteRequestPathFault(name.host(), name.service(), better))
                 .orElse(name);
     }
 
     private Optional<String> remedy(String host, String seen) {
         return seen.contains(TRAEFIKS_ERROR) && NodeStateCollector.usesFinders()
-                ? discovery.routing().discovered().flatMap(details -> details.loginRemedy(host))
+                ? discovery.routing().discovered().flatMap(details -> details.authServerRemedy(host))
                 : Optional.empty();
     }
 }

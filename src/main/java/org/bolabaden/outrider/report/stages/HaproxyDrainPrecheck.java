@@ -29,7 +29,7 @@ record HaproxyDrainPrecheck(Stages stages) {
         Set<ServiceName> covered = target.among(stages.drainable()).stream()
                 .map(BackendId::service)
                 .collect(Collectors.toSet());
-        List<ServiceName> unsteered = steering().unsteered().stream()
+        List<ServiceName> unmanaged = managedServices().unmanaged().stream()
                 .map(Service::name)
                 .filter(covered::contains)
                 .toList();
@@ -38,16 +38,16 @@ record HaproxyDrainPrecheck(Stages stages) {
         if (stages.settings().haproxy().observed()) {
             warnings.accept("Outrider only observes HAProxy, so the drain moves no traffic on this node.");
         }
-        if (unsteered.isEmpty() && !cutOff) {
+        if (unmanaged.isEmpty() && !cutOff) {
             return;
         }
         String why = cutOff
                 ? "Outrider cannot use HAProxy's socket, so the drain moves no traffic on this node."
                         + " 'outrider status' says why."
-                : "Outrider has found no backend in HAProxy for " + names(unsteered)
+                : "Outrider has found no backend in HAProxy for " + names(unmanaged)
                         + ", so the drain does not move that traffic on this node. "
-                        + ManagedServices.remedy(unsteered.getFirst());
-        if ((cutOff || unsteered.size() == covered.size()) && !forced && !actsElsewhere(target)) {
+                        + ManagedServices.remedy(unmanaged.getFirst());
+        if ((cutOff || unmanaged.size() == covered.size()) && !forced && !actsElsewhere(target)) {
             throw new DrainRefusedException(target, why + " With --force the drain is saved anyway.");
         }
         warnings.accept(why);
@@ -60,7 +60,7 @@ record HaproxyDrainPrecheck(Stages stages) {
 
     /** Returns true if a peer, an agent-check or public DNS can follow the drain. */
     private boolean actsElsewhere(DrainTarget target) {
-        return stages.peers().fleet().members().stream().anyMatch(Peer::up)
+        return stages.peers().fleet().all().stream().anyMatch(Peer::up)
                 || stages.settings().api().agentCheck().isPresent()
                 || (target instanceof DrainTarget.OfNode
                         && stages.settings().dns().isPresent());
@@ -68,7 +68,7 @@ record HaproxyDrainPrecheck(Stages stages) {
 
     /** Returns the backends that cannot take over a drained backend's clients, because HAProxy keeps them out. */
     Set<BackendId> keptOut() {
-        Set<String> managed = steering().backends().keySet();
+        Set<String> managed = managedServices().backends().keySet();
         BackendsReceivingTraffic proxies = stages.proxies();
         Set<BackendId> out = new HashSet<>();
         stages.plan().services().forEach((name, service) -> {
@@ -83,7 +83,7 @@ record HaproxyDrainPrecheck(Stages stages) {
         return out;
     }
 
-    private ManagedServices steering() {
-        return stages.haproxy().map(HaproxySyncStage::steering).orElse(ManagedServices.NONE);
+    private ManagedServices managedServices() {
+        return stages.haproxy().map(HaproxySyncStage::managed).orElse(ManagedServices.NONE);
     }
 }

@@ -80,7 +80,7 @@ record HoldConditions(Stages stages) {
      * Returns the listener at which the requests of these services come back. {@link #unmetBy} must have found nothing
      * against them.
      */
-    HopConfig.Listener wayBack(List<Service> services) {
+    HopConfig.Listener returnListener(List<Service> services) {
         return stages.discovery()
                 .view()
                 .ownHop()
@@ -90,7 +90,7 @@ record HoldConditions(Stages stages) {
 
     private static List<EntryPointScheme> schemes(Stream<Service> services) {
         return services.flatMap(service -> service.route().stream())
-                .flatMap(route -> route.variants().stream())
+                .flatMap(route -> route.routers().stream())
                 .map(HopRouterSettings::scheme)
                 .distinct()
                 .toList();
@@ -100,10 +100,10 @@ record HoldConditions(Stages stages) {
      * Tests the running proxies. If Traefik ignored the client's address, an IP allowlist would judge this node's.
      * Blocks.
      */
-    Optional<String> unmetBy(HopConfig.Listener wayBack) {
+    Optional<String> unmetBy(HopConfig.Listener returnListener) {
         try {
             return table().orElseThrow().exists()
-                    ? OwnHopProbe.fault(wayBack, stages.traefikSessions().rateLimiter())
+                    ? OwnHopProbe.fault(returnListener, stages.traefikSessions().rateLimiter())
                     : Optional.of("HAProxy does not run the latest file of builtin:haproxy-tcp; see 'outrider status'");
         } catch (IOException silent) {
             return Optional.of(isSilent(silent));

@@ -33,7 +33,7 @@ final class LocalContainerFaults {
     private static Stream<SiteRequestPathFault> found(Stages stages) {
         return Stream.of(
                         stages.discovery().view().labelFaults().stream(),
-                        stages.containers().faults().stream(),
+                        stages.checkFilter().faults().stream(),
                         PublishedPortFaults.of(stages, stages.health()::snapshot)
                                 .atOtherAddress(stages.discovery().view().containers(), Instant.now()))
                 .flatMap(Function.identity());

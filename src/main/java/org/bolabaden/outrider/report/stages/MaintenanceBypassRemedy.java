@@ -13,7 +13,7 @@ public record MaintenanceBypassRemedy(Stages stages, Service service) {
     /**
      * Returns how the operator reaches the application past the proxies. Only its own node knows a container's address.
      */
-    public Optional<String> look() {
+    public Optional<String> bypass() {
         return service.route()
                 .map(route -> stages.traefikSessions().containers(stages, route).stream()
                         .findFirst()

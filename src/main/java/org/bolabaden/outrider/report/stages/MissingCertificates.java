@@ -50,7 +50,7 @@ record MissingCertificates(
                         .or(() -> refused.contains(host) ? Optional.empty() : Optional.of(notOrdered()))
                         .ifPresent(fault -> found.putIfAbsent(host, fault)));
         return found.entrySet().stream()
-                .map(one -> new SiteRequestPathFault(one.getKey(), one.getValue()))
+                .map(entry -> new SiteRequestPathFault(entry.getKey(), entry.getValue()))
                 .toList();
     }
 

@@ -63,19 +63,19 @@ final class NodeStateCollector {
         List<Cause> failures = new ArrayList<>(ConfigurationFaultCollector.of(stages, now));
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
         List<Cause> found = new ArrayList<>(starting());
-        stages.noted().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
+        stages.diagnostics().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
         if (deadProxies.containsKey(OverviewInput.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
             failures.removeIf(
                     cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
         }
-        RequestPathFaultCollector names = new RequestPathFaultCollector(stages, plan, health, planned);
-        LocalProxyObservations edge = new LocalProxyObservations(
-                stages.frontDoor().ways().stream()
+        RequestPathFaultCollector collector = new RequestPathFaultCollector(stages, plan, health, planned);
+        LocalProxyObservations observations = new LocalProxyObservations(
+                stages.frontDoor().observations().stream()
                         .map(new ForwardAuthRemedy(stages.discovery())::addedTo)
                         .toList(),
-                names.seen(),
-                names.failedAtOwners(),
+                collector.seen(),
+                collector.failedAtOwners(),
                 stages.frontDoor().routed(),
                 stages.edgeCertificates().described(),
                 stages.discovery().view().status().hops(),
@@ -90,9 +90,9 @@ final class NodeStateCollector {
                 stages.health().isolation(),
                 downSince(),
                 List.copyOf(failures),
-                edge,
+                observations,
                 usesFinders()
-                        ? new DiagnosedCauses(List.copyOf(found), names.found(), checkFaults())
+                        ? new DiagnosedCauses(List.copyOf(found), collector.found(), checkFaults())
                         : DiagnosedCauses.NONE);
     }
 
@@ -100,13 +100,13 @@ final class NodeStateCollector {
     private List<Cause> starting() {
         return Stream.concat(
                         stages.services().backends().stream()
-                                .filter(backend -> stages.containers()
-                                        .condition(backend.id())
+                                .filter(backend -> stages.checkFilter()
+                                        .unreadyReason(backend.id())
                                         .equals(Optional.of(CopyUnreadyReason.STARTING)))
                                 .map(backend -> StartingContainerDiagnostics.note(
                                         backend.id().service(), backend.node(), now)),
                         PlannedRouting.of(plan).gone().all().stream()
-                                .filter(gone -> gone.missing().isStarting()
+                                .filter(gone -> gone.note().isStarting()
                                         && !PlannedRouting.of(plan)
                                                 .gone()
                                                 .dead()
@@ -133,9 +133,9 @@ final class NodeStateCollector {
                     .flatMap(health -> health.verdict().evidence().lastFailure())
                     .flatMap(reason -> CheckFailureClassifier.of(
                                     reason, stages.services().nodes().containsKey(backend.node()))
-                            .or(() -> budgets()
+                            .or(() -> rateLimiters()
                                     .at(backend.address())
-                                    .flatMap(edge -> CheckFailureClassifier.ofEdge(reason, edge))))
+                                    .flatMap(rateLimiter -> CheckFailureClassifier.ofEdge(reason, rateLimiter))))
                     .ifPresent(fault -> faults.put(backend.id(), fault));
         }
         return faults;
@@ -155,13 +155,13 @@ final class NodeStateCollector {
         Set<NodeName> names = new LinkedHashSet<>(List.of(self));
         names.addAll(stages.services().nodes().keySet());
         stages.services().backends().forEach(backend -> names.add(backend.node()));
-        stages.peers().fleet().members().forEach(peer -> names.add(peer.node()));
+        stages.peers().fleet().all().forEach(peer -> names.add(peer.node()));
         return names.stream().map(this::node).toList();
     }
 
     private OverviewInput.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
-        boolean slow = budgets().of(name).speed() == TraefikResponsiveness.SLOW;
+        boolean slow = rateLimiters().of(name).responsiveness() == TraefikResponsiveness.SLOW;
         String dns =
                 away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsRemedy(stages, self).of(name);
         if (name.equals(self)) {
@@ -186,7 +186,9 @@ final class NodeStateCollector {
                         contact(peer),
                         peer.since(),
                         peer.fault().orElse(""),
-                        peer.up() ? peer.view().map(NodeReport::deadProxies).orElse(Map.of()) : Map.of(),
+                        peer.up()
+                                ? peer.lastReport().map(NodeReport::deadProxies).orElse(Map.of())
+                                : Map.of(),
                         away,
                         link(peer),
                         slow,
@@ -217,7 +219,7 @@ final class NodeStateCollector {
                 : OverviewInput.Contact.DOUBTFUL;
     }
 
-    private TraefikProbeRateLimiters budgets() {
-        return stages.discovery().links().edges().budgets();
+    private TraefikProbeRateLimiters rateLimiters() {
+        return stages.discovery().links().reachability().rateLimiters();
     }
 }

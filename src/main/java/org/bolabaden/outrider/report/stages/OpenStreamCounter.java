@@ -33,7 +33,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) 
         // HTTP/2 mixes the data of all clients, so its times tell nothing.
         boolean http2 = service.route()
                 .map(DiscoveredRoute::http2)
-                .orElse(service.wire().http2());
+                .orElse(service.protocol().http2());
         long possible = http2 ? connections.size() : tunnels(connections);
         return possible > 0 && service.route().isPresent() && haveAllEnded(connections) ? 0 : possible;
     }
@@ -42,7 +42,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) 
         try {
             List<TcpConnectionIdleTimes> clients = TcpInfoReader.acceptedAt(clientPorts());
             return connections.stream()
-                    .filter(one -> clients.stream().anyMatch(one::mayBeTunnelOf))
+                    .filter(connection -> clients.stream().anyMatch(connection::mayBeTunnelOf))
                     .count();
         } catch (IOException untold) {
             return connections.size();
@@ -59,7 +59,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) 
         internal.removeAll(byInternal.getOrDefault(false, Set.of()));
         EntryPointsForTlsRouters.forClients(traefik).forEach(internal::remove);
         return traefik.entryPoints().values().stream()
-                .filter(one -> !internal.contains(one.name()))
+                .filter(entryPoint -> !internal.contains(entryPoint.name()))
                 .map(EntryPoint::port)
                 .collect(Collectors.toSet());
     }

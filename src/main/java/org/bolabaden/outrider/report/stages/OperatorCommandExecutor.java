@@ -30,9 +30,9 @@ import org.jboss.logging.Logger;
  * Carries out an operator's command and waits until it is planned, so that the operator's next query shows the change.
  * Blocks; safe for use by several threads.
  *
- * @param taking reloads the registry; given true, it accepts it however much it removes
+ * @param reloadRegistry reloads the registry; given true, it accepts it however much it removes
  */
-public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
+public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadRegistry) {
     private static final Duration MAX_RELOAD = Duration.ofSeconds(30);
     private static final Duration MAX_PLANNING = Duration.ofSeconds(2);
     private static final Duration MAX_MOVE = Duration.ofSeconds(30);
@@ -46,10 +46,10 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
      * @param fetch fetch the registry's repository first, if there is one
      */
     public void reload(ForceReloadOptions accepted, boolean fetch) {
-        taking.accept(accepted.shrink());
+        reloadRegistry.accept(accepted.shrink());
         if (fetch) {
-            stages.distribution().lookNow();
-            taking.accept(accepted.shrink());
+            stages.distribution().fetchNow();
+            reloadRegistry.accept(accepted.shrink());
         }
         if (accepted.overwrite() || accepted.whatIsHeld()) {
             stages.discovery().releasePorts();
@@ -61,7 +61,7 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
         }
         boolean holdsFiles = now.stream().anyMatch(output -> output.state() == OutputStatus.State.HELD);
         if (stages.registry().isHeld() && !holdsFiles && !accepted.overwrite()) {
-            taking.accept(true);
+            reloadRegistry.accept(true);
             render(false);
         } else {
             render(true);
@@ -113,27 +113,27 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> taking) {
                 throw new DrainRefusedException(
                         target, "this is a dry run, in which Outrider starts no failover; leave out --move-primary");
             }
-            stages.drains().refuseIfLast(target, request, world());
+            stages.drains().refuseIfLast(target, request, impactInput());
             movePrimaries(target, request.forced(), unsafe);
         }
         Drain drain = site.isPresent()
-                ? site.get().close(request, world(), unsafe)
-                : stages.drains().add(target, request, world());
+                ? site.get().close(request, impactInput(), unsafe)
+                : stages.drains().add(target, request, impactInput());
         new MissingKeyWarnings(stages.settings(), stages.services()).ofDrain().ifPresent(unsafe);
         awaitNewPlan();
         return drain;
     }
 
-    private DrainImpact.World world() {
+    private DrainImpact.Input impactInput() {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Map<BackendId, PassthroughCopies.Copy> passed =
-                stages.discovery().routing().planned().passedCopies();
+        Map<BackendId, PassthroughCopies.Copy> passthroughCopies =
+                stages.discovery().routing().planned().passthroughCopies();
         Set<BackendId> keptOut = new HaproxyDrainPrecheck(stages).keptOut();
-        return new DrainImpact.World(
+        return new DrainImpact.Input(
                 stages.drainable(),
                 id -> {
                     BackendHealth known = health.get(id);
-                    PassthroughCopies.Copy copy = passed.get(id);
+                    PassthroughCopies.Copy copy = passthroughCopies.get(id);
                     return (known != null && known.verdict().up() && !keptOut.contains(id))
                             || (copy != null && copy.status() == BackendVerdict.Status.UP);
                 },

@@ -20,7 +20,7 @@ final class OutputFaults {
     /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
     static Optional<Cause> of(OutputStatus output, Stages stages) {
         return of(output).map(cause -> {
-            List<String> missing = stages.unrendered()
+            List<String> missing = stages.missingFromProxies()
                     .of(
                             output,
                             stages.settings().templates(),
@@ -82,7 +82,7 @@ final class OutputFaults {
                 output.since());
     }
 
-    private static Optional<Cause> cause(OutputStatus output, String title, String next) {
+    private static Optional<Cause> cause(OutputStatus output, String title, String remedy) {
         Path file = output.template().output();
         String reason = output.reason().orElse("");
         return Optional.of(Cause.ofConfiguration(
@@ -90,19 +90,19 @@ final class OutputFaults {
                 file.toString(),
                 file.getFileName() + " " + title,
                 reason.startsWith(file.toString()) ? reason : file + ": " + reason,
-                next,
+                remedy,
                 output.since()));
     }
 
     /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
     static Cause ofDiscovery(String fault, Instant now) {
-        String next = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
+        String remedy = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
         if (fault.contains(ApiHealth.ROUTER_NOT_WRITTEN)) {
-            next = writable("Traefik's dynamic directory");
+            remedy = writable("Traefik's dynamic directory");
         } else if (fault.contains(ApiHealth.API_OFF)) {
-            next = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
+            remedy = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
         }
-        return Cause.ofConfiguration(CauseKind.DISCOVERY, "", "new containers are not found", fault, next, now);
+        return Cause.ofConfiguration(CauseKind.DISCOVERY, "", "new containers are not found", fault, remedy, now);
     }
 
     private static String writable(String directory) {

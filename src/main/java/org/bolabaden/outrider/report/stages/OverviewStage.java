@@ -28,16 +28,16 @@ import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the node and publishes the overview. It does so after each event, and for each reader, who thus sees the effect
- * of the command that he has just given. The history is such a reader every few seconds, so this stage's thread sleeps
- * while nothing happens.
+ * Judges the node and publishes the overview. It does so after each event, and for each reader, who thus sees the
+ * effect of the command that he has just given. The history is such a reader every few seconds, so this stage's thread
+ * sleeps while nothing happens.
  */
 public final class OverviewStage implements Stage {
 
     // The plan and the proxies follow an event first.
     private static final Duration SETTLING = Duration.ofMillis(250);
     // The thread judges by the clock only if no reader has come for this long, as when the history's disk hangs.
-    private static final Duration OLDEST = Duration.ofSeconds(30);
+    private static final Duration MAX_AGE = Duration.ofSeconds(30);
     // A stream of events among thousands of backends costs at most this fraction of a core.
     private static final int SHARE = 50;
     private static final Duration MAX_REST = Duration.ofSeconds(5);
@@ -45,14 +45,14 @@ public final class OverviewStage implements Stage {
     private final Supplier<Stages> stages;
     private final LatestOverview published;
     private final PeriodicWorker worker;
-    private final AtomicBoolean news = new AtomicBoolean();
+    private final AtomicBoolean requested = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
     // These four are guarded by this object's lock.
     private @Nullable NodeStateWithOverview last;
     private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
     private RedeployGraceTimers updates = RedeployGraceTimers.NONE;
-    private volatile Deadline stale = Deadline.after(OLDEST);
+    private volatile Deadline stale = Deadline.after(MAX_AGE);
 
     /** Creates the stage, which asks for the other stages only once it has started. */
     public OverviewStage(Supplier<Stages> stages, LatestOverview published, EventLog events) {
@@ -61,14 +61,15 @@ public final class OverviewStage implements Stage {
         this.worker = new PeriodicWorker(
                 "verdict",
                 Duration.ofMinutes(5),
-                OLDEST,
+                MAX_AGE,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.warn("internal_fault").reason("verdict: " + bug)));
         events.witness(_ -> judgeSoon());
     }
 
-    // The worker has no heartbeat, since an overview that hangs is no reason to restart the process that manages the proxies.
+    // The worker has no heartbeat, since an overview that hangs is no reason to restart the process that manages the
+    // proxies.
     @Override
     public void start() {
         worker.start();
@@ -81,15 +82,15 @@ public final class OverviewStage implements Stage {
 
     /** Has the node judged in a moment. Never blocks. */
     public void judgeSoon() {
-        if (!news.getAndSet(true)) {
+        if (!requested.getAndSet(true)) {
             worker.wake();
         }
     }
 
-    private Duration turn() throws InterruptedException {
-        if (news.get() || stale.hasPassed()) {
+    private Duration iterate() throws InterruptedException {
+        if (requested.get() || stale.hasPassed()) {
             Thread.sleep(SETTLING);
-            news.set(false);
+            requested.set(false);
             long began = System.nanoTime();
             judge();
             TimeUnit.NANOSECONDS.sleep(Math.min(SHARE * (System.nanoTime() - began), MAX_REST.toNanos()));
@@ -114,18 +115,18 @@ public final class OverviewStage implements Stage {
     }
 
     private NodeStateWithOverview judgeNow() {
-        stale = Deadline.after(OLDEST);
+        stale = Deadline.after(MAX_AGE);
         Stages all = stages.get();
         NodeState state = new NodeStateCollector(all).read();
         List<Set<String>> reports =
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
         reports.add(all.discovery().healthyRoutes().routes());
-        updates = updates.hearing(SitesBeingRedeployed.of(state.plan(), reports), state.now());
+        updates = updates.withAnnounced(SitesBeingRedeployed.of(state.plan(), reports), state.now());
         Overview present = Overview.of(state, updates.excused(state.now()));
         updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
-        Overview advised = DryRunWording.inHeadline(loops.addedTo(present)).with(remedy(all)::addedTo);
-        return new NodeStateWithOverview(state, published.publish(all.history().dated(advised)));
+        Overview withRemedies = DryRunWording.inHeadline(loops.addedTo(present)).with(remedy(all)::addedTo);
+        return new NodeStateWithOverview(state, published.publish(all.history().dated(withRemedies)));
     }
 
     private static ContainerLogsRemedy remedy(Stages all) {
@@ -133,12 +134,12 @@ public final class OverviewStage implements Stage {
         Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
         all.peers()
                 .fleet()
-                .members()
-                .forEach(peer -> peer.view()
+                .all()
+                .forEach(peer -> peer.lastReport()
                         .ifPresent(report -> nodes.put(
                                 peer.node(),
                                 new ContainerLogsRemedy.OfNode(
-                                        report.runs(), reports.getOrDefault(peer.node(), Set.of())))));
+                                        report.containerNames(), reports.getOrDefault(peer.node(), Set.of())))));
         nodes.put(
                 all.services().nameOf(all.settings().node()),
                 new ContainerLogsRemedy.OfNode(

@@ -30,11 +30,11 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
     private static final Duration WHILE_LOST = Duration.ofSeconds(2);
     private static final Duration WHILE_UNLISTED = Duration.ofSeconds(30);
 
-    private final Supplier<Optional<Facts>> facts;
+    private final Supplier<Optional<Input>> input;
     private final Predicate<String> assigned;
     private String watched = "";
     private boolean had;
-    private Set<String> troubles = Set.of();
+    private Set<String> faults = Set.of();
     private Instant readAt = Instant.MIN;
     private Optional<Instant> lostAt = Optional.empty();
 
@@ -43,37 +43,37 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
      *
      * @param listensThere whether the API listens at the address, so that it is no router's
      * @param listed whether the last regular reading of the interfaces had it
-     * @param troubles the keys of the last overview's faults
+     * @param faults the keys of the last overview's faults
      */
-    record Facts(String node, String address, boolean listensThere, boolean listed, Set<String> troubles) {}
+    record Input(String node, String address, boolean listensThere, boolean listed, Set<String> faults) {}
 
-    OwnAddressWatch(Supplier<Optional<Facts>> facts, Predicate<String> assigned) {
-        this.facts = facts;
+    OwnAddressWatch(Supplier<Optional<Input>> input, Predicate<String> assigned) {
+        this.input = input;
         this.assigned = assigned;
     }
 
     public static OwnAddressWatch of(Stages stages) {
-        return new OwnAddressWatch(() -> facts(stages), OwnAddressWatch::isAssigned);
+        return new OwnAddressWatch(() -> input(stages), OwnAddressWatch::isAssigned);
     }
 
-    private static Optional<Facts> facts(Stages stages) {
+    private static Optional<Input> input(Stages stages) {
         if (stages.services().nodes().isEmpty()) {
             return Optional.empty();
         }
         NodeName self = stages.services().nameOf(stages.settings().node());
         Optional<InetAddress> listen =
                 HostName.literal(stages.settings().api().listen().host());
-        boolean alone = stages.peers().fleet().members().isEmpty();
+        boolean alone = stages.peers().fleet().all().isEmpty();
         return Optional.ofNullable(stages.services().nodes().get(self))
                 .flatMap(Node::address)
                 .flatMap(HostName::literal)
                 .filter(address -> !address.isLoopbackAddress() && (!alone || listen.equals(Optional.of(address))))
-                .map(address -> new Facts(
+                .map(address -> new Input(
                         self.value(),
                         HostResolver.text(address),
                         listen.equals(Optional.of(address)),
                         stages.frontDoor().ownAddresses().contains(HostResolver.text(address)),
-                        stages.verdict().latest().stream()
+                        stages.overviewStage().latest().stream()
                                 .flatMap(overview -> overview.causes().stream())
                                 .filter(cause -> cause.condition().isBad())
                                 .map(Cause::key)
@@ -90,42 +90,42 @@ public final class OwnAddressWatch implements Stage, DiagnosticsProvider {
 
     @Override
     public synchronized List<Cause> causes(Instant now) {
-        return facts.get().flatMap(known -> look(known, now)).stream().toList();
+        return input.get().flatMap(current -> check(current, now)).stream().toList();
     }
 
-    private Optional<Cause> look(Facts known, Instant now) {
-        boolean other = !known.address().equals(watched);
-        had = (had && !other) || known.listensThere();
-        watched = known.address();
-        if (other || isInDoubt(known, now)) {
+    private Optional<Cause> check(Input current, Instant now) {
+        boolean other = !current.address().equals(watched);
+        had = (had && !other) || current.listensThere();
+        watched = current.address();
+        if (other || isInDoubt(current, now)) {
             readAt = now;
             boolean there = assigned.test(watched);
             had |= there;
             lostAt = there || !had ? Optional.empty() : Optional.of(lostAt.orElse(now));
         }
-        troubles = known.troubles();
+        faults = current.faults();
         return lostAt.map(since -> new Cause(
                 CauseKind.ISOLATION,
-                known.node(),
+                current.node(),
                 Condition.DOWN,
-                known.node() + " has lost its address " + known.address(),
+                current.node() + " has lost its address " + current.address(),
                 "",
                 "none of its interfaces has the address that services.yaml gives it",
                 "Start the VPN or the interface that has this address. If the node has a new address, write that under"
                         + " nodes: in services.yaml, and into api.listen in watcher.yaml.",
                 since,
-                Cause.About.ofNode(known.node()),
+                Cause.About.ofNode(current.node()),
                 List.of()));
     }
 
-    private boolean isInDoubt(Facts known, Instant now) {
+    private boolean isInDoubt(Input current, Instant now) {
         Duration age = Duration.between(readAt, now).abs();
         if (lostAt.isPresent()) {
             return age.compareTo(WHILE_LOST) >= 0;
         }
         if (!had) {
-            return known.listed();
+            return current.listed();
         }
-        return !troubles.containsAll(known.troubles()) || (!known.listed() && age.compareTo(WHILE_UNLISTED) >= 0);
+        return !faults.containsAll(current.faults()) || (!current.listed() && age.compareTo(WHILE_UNLISTED) >= 0);
     }
 }

@@ -55,8 +55,8 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     private static boolean isHealthy(Backend backend, NodeReport report) {
         return !report.notUp().containsKey(backend.id())
                 && report.containers().stream()
-                        .anyMatch(one -> one.gone().isEmpty()
-                                && one.published() == backend.address().port());
+                        .anyMatch(container -> container.gone().isEmpty()
+                                && container.published() == backend.address().port());
     }
 
     private static SiteRequestPathFault closed(Backend backend, FailureReason reason) {
@@ -87,15 +87,15 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     }
 
     private static Optional<SiteRequestPathFault> misplaced(Backend backend, Container container) {
-        Endpoint desired = backend.address();
+        Endpoint address = backend.address();
         List<Container.Port> ports = container.ports().stream()
-                .filter(port -> port.published() == desired.port() && !port.udp())
+                .filter(port -> port.published() == address.port() && !port.udp())
                 .toList();
         if (!container.hasLabelBelow("outrider.")
                 || ports.isEmpty()
                 || ports.stream()
                         .anyMatch(port ->
-                                port.address().isEmpty() || port.address().equals(desired.host()))) {
+                                port.address().isEmpty() || port.address().equals(address.host()))) {
             return Optional.empty();
         }
         return Optional.of(fault(
@@ -105,8 +105,8 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         "other_address",
                         "a port that is published at an address that the nodes do not use",
                         container.place() + " on " + backend.node() + " publishes its port at "
-                                + ports.getFirst().address() + ", but the nodes connect to " + desired,
-                        "Write " + ComposePortsLine.of(desired, ports.getFirst().inside())
+                                + ports.getFirst().address() + ", but the nodes connect to " + address,
+                        "Write " + ComposePortsLine.of(address, ports.getFirst().inside())
                                 + " into its Compose file, and run 'docker compose up -d'.",
                         false)));
     }

@@ -89,15 +89,15 @@ public final class RedeployHolds {
                 .toList();
         SiteHold hold = SiteHold.locking(
                         UUID.randomUUID().toString(), stages.settings().node(), services, List.of())
-                .holding(names(fit), fit.isEmpty() ? Optional.empty() : Optional.of(conditions.wayBack(fit)));
+                .withHeld(names(fit), fit.isEmpty() ? Optional.empty() : Optional.of(conditions.returnListener(fit)));
         claim(hold.endingAt(Instant.now().plus(TIMEOUT).plus(LEASE)));
         renew(hold.id());
-        if (hold.wayBack().isPresent()) {
+        if (hold.returnListener().isPresent()) {
             operator.renderNow();
             renew(hold.id());
-            await(() -> conditions.unmetBy(hold.wayBack().orElseThrow())).ifPresent(why -> {
+            await(() -> conditions.unmetBy(hold.returnListener().orElseThrow())).ifPresent(why -> {
                 fit.forEach(service -> notHeld.put(service.name(), why));
-                holds.change(hold.id(), own -> own.holding(List.of(), Optional.empty()));
+                holds.change(hold.id(), own -> own.withHeld(List.of(), Optional.empty()));
             });
         }
         return new Locked(renew(hold.id()), notHeld, conditions.haveTheirHostsAlone(hold.held()));
@@ -157,7 +157,7 @@ public final class RedeployHolds {
             Instant end = Instant.now().plus(LEASE);
             SiteHold hold = change(id, own -> own.locked().isEmpty() ? own : own.endingAt(end.plus(AFTER_HAPROXY)));
             if (hold.limit().isPresent()) {
-                tell(table -> {
+                send(table -> {
                     table.keep(id, end);
                     count(table, id);
                 });
@@ -184,8 +184,8 @@ public final class RedeployHolds {
      * @throws RefusedException if the proxies do not follow; no request waits then
      */
     public long hold(String id, Duration limit) throws RefusedException, InterruptedException {
-        SiteHold hold =
-                change(id, own -> own.limitedTo(own.wayBack().map(_ -> new SiteHold.Limit(Instant.now(), limit))));
+        SiteHold hold = change(
+                id, own -> own.limitedTo(own.returnListener().map(_ -> new SiteHold.Limit(Instant.now(), limit))));
         if (hold.limit().isEmpty()) {
             throw new RefusedException("this redeploy has no site that can be held");
         }
@@ -242,7 +242,7 @@ public final class RedeployHolds {
         SiteHold hold = change(id, own -> own.limitedTo(Optional.empty()));
         traefikFollows(hold, false);
         synchronized (leases) {
-            tell(table -> table.release(id));
+            send(table -> table.release(id));
         }
         // Each request notices the release when its pause ends.
         Thread.sleep(limit.get().pause().plus(POLL));
@@ -263,8 +263,8 @@ public final class RedeployHolds {
         try {
             release(id);
             // A release that met a reload has reached the old worker alone.
-            if (change(id, own -> own).wayBack().isPresent()) {
-                tell(table -> table.release(id));
+            if (change(id, own -> own).returnListener().isPresent()) {
+                send(table -> table.release(id));
             }
         } finally {
             holds.change(
@@ -279,7 +279,7 @@ public final class RedeployHolds {
         void send(HoldTable table) throws IOException;
     }
 
-    private void tell(Command command) throws RefusedException {
+    private void send(Command command) throws RefusedException {
         try {
             command.send(conditions.table().orElseThrow(() -> new IOException("haproxy.socket is not set")));
         } catch (IOException failed) {

@@ -38,8 +38,8 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the steps that fail on the request paths to the requested names, from this node's stages and from its peers' reports. It
- * asks nothing.
+ * Collects the steps that fail on the request paths to the requested names, from this node's stages and from its peers'
+ * reports. It asks nothing.
  */
 final class RequestPathFaultCollector {
 
@@ -61,7 +61,8 @@ final class RequestPathFaultCollector {
         this.ofOwners = Stream.concat(
                         ofOwner(self, LocalContainerFaults.of(stages)),
                         peers().flatMap(peer -> ofOwner(
-                                peer.node(), peer.view().map(NodeReport::faults).orElse(List.of()))))
+                                peer.node(),
+                                peer.lastReport().map(NodeReport::faults).orElse(List.of()))))
                 .toList();
     }
 
@@ -74,9 +75,9 @@ final class RequestPathFaultCollector {
 
     /** Returns the requests that peers have sent to their own containers in vain. A silent peer keeps its last word. */
     List<OverviewInput.OfName> failedAtOwners() {
-        return stages.peers().fleet().members().stream()
-                .flatMap(peer ->
-                        ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
+        return stages.peers().fleet().all().stream()
+                .flatMap(peer -> ofOwner(
+                        peer.node(), peer.lastReport().map(NodeReport::faults).orElse(List.of())))
                 .filter(name -> name.fault().kind().equals(PathObservation.KIND))
                 .toList();
     }
@@ -95,13 +96,13 @@ final class RequestPathFaultCollector {
 
     private boolean isOfANode(String address) {
         return stages.frontDoor().ownAddresses().contains(address)
-                || stages.peers().fleet().members().stream()
-                        .flatMap(peer -> peer.view().stream())
+                || stages.peers().fleet().all().stream()
+                        .flatMap(peer -> peer.lastReport().stream())
                         .anyMatch(report -> report.addresses().contains(address));
     }
 
     private Stream<Peer> peers() {
-        return stages.peers().fleet().members().stream().filter(Peer::up);
+        return stages.peers().fleet().all().stream().filter(Peer::up);
     }
 
     private Stream<OverviewInput.OfName> reported(Predicate<String> kind) {
@@ -139,12 +140,12 @@ final class RequestPathFaultCollector {
             }
         });
         List<SiteRequestPathFault> ordered = new MissingCertificates(
-                        stages.orderer().orders(),
+                        stages.certificateOrders().orders(),
                         stages.edgeCertificates()::lacks,
                         () -> servicesByHost().keySet(),
                         stages.frontDoor().lookups()::strayAddresses)
                 .faults(refused.keySet(), failing);
-        return ordered.stream().map(one -> asGraveAs(one, refused.get(one.host())));
+        return ordered.stream().map(fault -> asGraveAs(fault, refused.get(fault.host())));
     }
 
     private static SiteRequestPathFault asGraveAs(
@@ -170,7 +171,7 @@ final class RequestPathFaultCollector {
     }
 
     private Stream<OverviewInput.OfName> ofPeer(Peer peer) {
-        return peer.view().stream()
+        return peer.lastReport().stream()
                 .flatMap(report -> ofOwner(
                         peer.node(),
                         Stream.concat(ofHop(peer, report), ofPorts(peer, report))

@@ -49,8 +49,8 @@ record SiteDrain(Stages stages, Service site) {
             }
         }
         Optional<SiteDrain> site = service.filter(
-                        one -> one.section() == RegistrySection.HTTP && hasEdgeFile(stages.settings()))
-                .map(one -> new SiteDrain(stages, one));
+                        candidate -> candidate.section() == RegistrySection.HTTP && hasEdgeFile(stages.settings()))
+                .map(candidate -> new SiteDrain(stages, candidate));
         if (site.isEmpty() && request.message().isPresent()) {
             throw new DrainRefusedException(
                     target,
@@ -72,14 +72,14 @@ record SiteDrain(Stages stages, Service site) {
      * @param warnings is told the other hosts by which clients still reach the container
      * @throws DrainRefusedException if the site serves, and the request has neither a message nor force
      */
-    Drain close(DrainRequest request, DrainImpact.World world, Consumer<String> warnings) throws DrainRefusedException {
+    Drain close(DrainRequest request, DrainImpact.Input input, Consumer<String> warnings) throws DrainRefusedException {
         Set<String> hosts = closedHosts();
         List<Service> closing = stages.services().services().values().stream()
                 .filter(service -> service.equals(site) || hosts(service).anyMatch(hosts::contains))
                 .toList();
         if (request.message().isEmpty()) {
             for (Service service : closing) {
-                stages.drains().refuseIfLast(new DrainTarget.OfService(service.name()), request, world);
+                stages.drains().refuseIfLast(new DrainTarget.OfService(service.name()), request, input);
             }
         }
         closing.stream().filter(other -> !other.name().equals(site.name())).forEach(other -> close(other, request));
@@ -93,7 +93,7 @@ record SiteDrain(Stages stages, Service site) {
                 .forEach(other -> warnings.accept(other
                         + " leads to the same container, and stays open;"
                         + " drain it too to keep all clients out"));
-        stages.discovery().routing().planned().passed().stream()
+        stages.discovery().routing().planned().passthrough().stream()
                 .filter(passthrough -> hosts.stream().anyMatch(passthrough::isCalled))
                 .forEach(passthrough -> warnings.accept("the TCP router of "
                         + passthrough.service().name() + " stays open; stop its container to close it"));
@@ -125,7 +125,7 @@ record SiteDrain(Stages stages, Service site) {
     private List<Service> ofSameContainer(Service service) {
         CurrentRoutingQueries view = stages.discovery().view();
         Set<String> rules = new HashSet<>();
-        Stream.concat(view.own().stream(), view.told().values().stream()).forEach(node -> {
+        Stream.concat(view.own().stream(), view.reported().values().stream()).forEach(node -> {
             Set<String> behind = node.routes().stream()
                     .filter(route -> service.route()
                             .filter(own -> own.rule().equals(route.rule()))
@@ -138,9 +138,9 @@ record SiteDrain(Stages stages, Service site) {
         });
         List<ContainerNamesByService> nodes = Stream.concat(
                         Stream.of(view.serviceContainers()),
-                        stages.peers().fleet().members().stream()
-                                .flatMap(peer -> peer.view().stream())
-                                .map(NodeReport::runs))
+                        stages.peers().fleet().all().stream()
+                                .flatMap(peer -> peer.lastReport().stream())
+                                .map(NodeReport::containerNames))
                 .toList();
         return stages.services().services().values().stream()
                 .filter(other -> other.route()

@@ -21,15 +21,15 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /**
  * Makes a cause of every source, file and thread that keeps failing. A part needs no code for that: it fails from its
- * event {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its iterations end with a bug. Safe
- * for use by several threads.
+ * event {@code NAME_failed} until its event {@code NAME_recovered}, and a thread while its iterations end with a bug.
+ * Safe for use by several threads.
  */
 public final class StageFailureTracker implements Stage, DiagnosticsProvider {
 
     private static final String FAILED = "_failed";
     private static final String RECOVERED = "_recovered";
     // These have causes that say more, or only carry the overview to others.
-    private static final Set<String> TOLD_ELSEWHERE =
+    private static final Set<String> REPORTED_ELSEWHERE =
             Set.of("front_door", "dns", "certificate_order", "traefik_api", "notification", "otlp");
     private static final Map<String, String> RELEASED_NAMES = Map.of(
             "state_not_written",
@@ -40,40 +40,40 @@ public final class StageFailureTracker implements Stage, DiagnosticsProvider {
             "peer_store_failed",
             "peer_store_back",
             "peer_store_recovered");
-    private static final Map<String, Words> WORDS = Map.of(
+    private static final Map<String, FaultText> TEXTS = Map.of(
             "docker",
-                    new Words(
+                    new FaultText(
                             "Docker does not answer",
                             "Start Docker, so that new containers are found. If 'docker ps' works, restart the socket proxy, or correct discovery.docker in watcher.yaml."),
             "state",
-                    new Words(
+                    new FaultText(
                             "the state directory cannot be written",
                             "Check that state_dir has free space, and is writable by Outrider's user. If this persists, restart Outrider."),
             "traefik_metrics",
-                    new Words(
+                    new FaultText(
                             "Traefik's request metrics cannot be read",
                             "Switch on Traefik's metrics for Prometheus, or correct traefik.metrics in watcher.yaml."),
             "certificate_account",
-                    new Words(
+                    new FaultText(
                             "this node cannot register its account at the CA",
                             "Check certificates.directory and certificates.external_account in watcher.yaml. Outrider retries by itself."),
             "event_file",
-                    new Words(
+                    new FaultText(
                             "the event log cannot be written",
                             "Check that its directory has free space, and is writable by Outrider's user."),
             "heartbeat",
-                    new Words(
+                    new FaultText(
                             "the outside monitor gets no heartbeat from this node",
                             "Correct 'heartbeat:' in watcher.yaml, or let this node reach the monitor."),
             "peer_store",
-                    new Words(
+                    new FaultText(
                             "the nodes' shared store (Redis or etcd) does not answer",
                             "Start the store, or correct 'peers:' in watcher.yaml."));
 
     private final Supplier<Stream<ThreadHeartbeat>> threads;
     private final Map<String, Cause> failing = new ConcurrentHashMap<>();
 
-    private record Words(String title, String next) {}
+    private record FaultText(String title, String remedy) {}
 
     /** Follows the events from now on, so make it before the parts. */
     public StageFailureTracker(EventLog events, Supplier<Stream<ThreadHeartbeat>> threads) {
@@ -88,18 +88,18 @@ public final class StageFailureTracker implements Stage, DiagnosticsProvider {
             failing.remove(name.replace(RECOVERED, ""));
         } else if (name.endsWith(FAILED)) {
             String part = name.replace(FAILED, "");
-            if (!TOLD_ELSEWHERE.contains(part)
-                    && (WORDS.containsKey(part) || EventNames.ALL.contains(part + RECOVERED))) {
-                Words words = WORDS.getOrDefault(
-                        part, new Words(part.replace('_', ' ') + " keeps failing", "'outrider events' says more."));
+            if (!REPORTED_ELSEWHERE.contains(part)
+                    && (TEXTS.containsKey(part) || EventNames.ALL.contains(part + RECOVERED))) {
+                FaultText text = TEXTS.getOrDefault(
+                        part, new FaultText(part.replace('_', ' ') + " keeps failing", "'outrider events' says more."));
                 failing.putIfAbsent(
                         part,
                         Cause.ofConfiguration(
                                 CauseKind.PART,
                                 part,
-                                words.title(),
+                                text.title(),
                                 event.reason().orElse(""),
-                                words.next(),
+                                text.remedy(),
                                 recorded.at()));
             }
         }

@@ -67,7 +67,7 @@ import org.jboss.logging.Logger;
  * The running stages that other code queries, in the order of the data flow.
  *
  * @param version this program's version
- * @param noted the causes that stages report by themselves
+ * @param diagnostics the causes that stages report by themselves
  * @param series the metrics that are too many to keep, and are written anew at each scrape
  * @param heartbeats the heartbeats of our own threads
  */
@@ -76,18 +76,18 @@ public record Stages(
         Instant started,
         EventLog events,
         GitPollingStage distribution,
-        RegistryReplicationStage editions,
+        RegistryReplicationStage replication,
         RegistryReloader registry,
         RoutingDecisionLoop discovery,
         RecentCheckDurations recentChecks,
-        RedundantCheckFilter containers,
-        HealthCheckDeduplicator sharing,
+        RedundantCheckFilter checkFilter,
+        HealthCheckDeduplicator checkDeduplicator,
         HealthTracker health,
         HealthEventReporter healthEvents,
         PrimaryTrackingStage primaries,
         PeerReportTracker peers,
         CertificateSyncStage certificates,
-        CertificateOrderService orderer,
+        CertificateOrderService certificateOrders,
         ProxyCertificateInventory edgeCertificates,
         DrainManager drains,
         DnsRecordsStage records,
@@ -100,14 +100,14 @@ public record Stages(
         TraefikMetricsExporter traefikMetrics,
         TraefikDrainProgress traefikSessions,
         RequestCounter requests,
-        ServicesMissingFromProxies unrendered,
+        ServicesMissingFromProxies missingFromProxies,
         OutlierDetectionStage outliers,
         FrontDoorStage frontDoor,
         HistoryRecordingStage history,
-        OverviewStage verdict,
+        OverviewStage overviewStage,
         Optional<BackgroundOtlpExporter> otlp,
         Supplier<List<AlertDeliveryReport>> receivers,
-        DiagnosticsProvider noted,
+        DiagnosticsProvider diagnostics,
         Supplier<List<MetricsWriter.Source>> series,
         Supplier<Stream<ThreadHeartbeat>> heartbeats) {
     private static final Logger LOG = Logger.getLogger(Stages.class);
@@ -127,7 +127,7 @@ public record Stages(
     /** Returns the services and the passthrough names, among which a drain finds its targets. */
     public Registry drainable() {
         RoutingDecision routing = discovery.routing();
-        return routing.planned().addPassedTo(routing.running().registry());
+        return routing.planned().addPassthroughTo(routing.running().registry());
     }
 
     /** Returns the plan as the operator sees it, with the names that are gone and without those that have ended. */
@@ -163,7 +163,7 @@ public record Stages(
                         .isPresent())
                 .forEach(backend -> all.putIfAbsent(backend, new BackendSessionCounter.Busy(0, false)));
         // Traefik does not count the connections that it passes through.
-        discovery.routing().planned().passedCopies().forEach((backend, copy) -> {
+        discovery.routing().planned().passthroughCopies().forEach((backend, copy) -> {
             if (copy.drained()) {
                 all.put(backend, new BackendSessionCounter.Busy(0, copy.inUse()));
             }
@@ -179,7 +179,7 @@ public record Stages(
     /** Returns this node's proxies that seem dead, by name, each with the reason. */
     public Map<String, String> deadProxies() {
         Map<String, String> dead = new HashMap<>();
-        haproxy.flatMap(HaproxySyncStage::death).ifPresent(why -> dead.put(OverviewInput.HAPROXY, why));
+        haproxy.flatMap(HaproxySyncStage::deadReason).ifPresent(why -> dead.put(OverviewInput.HAPROXY, why));
         routerPlanner.silence().ifPresent(why -> dead.put(OverviewInput.TRAEFIK, why));
         return dead;
     }
@@ -190,8 +190,8 @@ public record Stages(
      */
     public Optional<String> deadEdge() {
         Map<String, String> dead = deadProxies();
-        boolean haproxyIsEdge =
-                settings().templates().stream().anyMatch(one -> one.kind().equals("builtin:haproxy-http"));
+        boolean haproxyIsEdge = settings().templates().stream()
+                .anyMatch(template -> template.kind().equals("builtin:haproxy-http"));
         return (haproxyIsEdge
                         ? Stream.of(OverviewInput.TRAEFIK, OverviewInput.HAPROXY)
                         : Stream.of(OverviewInput.TRAEFIK))
@@ -202,12 +202,12 @@ public record Stages(
 
     /** Returns the present overview of nodes, services and causes. */
     public Overview overview() {
-        return verdict.judge().overview();
+        return overviewStage.judge().overview();
     }
 
     /** Returns the present state as a sample for the history. */
     public HistoryRecordingStage.Sample sample() {
-        return verdict.judge().sample(outliers::responseMicros, outliers::responseTotal);
+        return overviewStage.judge().sample(outliers::responseMicros, outliers::responseTotal);
     }
 
     /** The backends of all drains in force. */
@@ -239,22 +239,22 @@ public record Stages(
                 registry.running().at(),
                 health.isolation().map(SuspectedPartition::reason),
                 health.summary(running.registry()),
-                drains.told(),
+                drains.shared(),
                 DrainingSessionsCounter.of(drains.inForce(), this::drainable, this::busy),
                 peers.fleet());
-        return report.offering(own.offers(), own.containers(), deadProxies())
-                .remembering(own.ages())
-                .missing(own.gone())
-                .keeping(own.holders())
+        return report.withRoutes(own.routes(), own.containers(), deadProxies())
+                .withAges(own.ages())
+                .withGone(own.gone())
+                .withHolders(own.holders())
                 .at(frontDoor.ownAddresses())
                 .withHealthyRoutes(discovery.healthyRoutes().routes())
-                .running(discovery.view().serviceContainers())
+                .withContainerNames(discovery.view().serviceContainers())
                 .withEjected(outliers.ejectedCopies(running.registry()))
                 .withFaults(LocalContainerFaults.of(this))
                 .withInterfaces(peers.membership().ownAddresses())
-                .holding(certificates.report())
+                .withCertificates(certificates.report())
                 .withReceivers(receivers.get())
-                .publishing(editions.edition());
+                .withRegistryVersion(replication.version());
     }
 
     /** Returns the fault of each of our own threads that has ended or is stuck, by the thread's name. */

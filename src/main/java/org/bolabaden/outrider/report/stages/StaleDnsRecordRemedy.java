@@ -33,11 +33,10 @@ record StaleDnsRecordRemedy(Set<String> ofNode, Set<String> ofOthers) {
     }
 
     /** Returns the remedy for a resolver's responses, which may show a CDN or a NAT in place of the nodes. */
-    String inAnswers(Map<String, List<String>> responses) {
-        List<String> answered =
-                responses.values().stream().flatMap(List::stream).toList();
+    String inAnswers(Map<String, List<String>> answers) {
+        List<String> answered = answers.values().stream().flatMap(List::stream).toList();
         if (answered.stream().anyMatch(this::isDead)) {
-            return inZone(responses);
+            return inZone(answers);
         }
         String reachable = listed(ofNode, address -> isDead(address) && isPublic(address));
         if (!reachable.isEmpty()) {
@@ -45,7 +44,7 @@ record StaleDnsRecordRemedy(Set<String> ofNode, Set<String> ofOthers) {
                     ? ""
                     : "If your DNS records have " + reachable + ", take it out.";
         }
-        Map<String, List<String>> doubtful = new TreeMap<>(responses);
+        Map<String, List<String>> doubtful = new TreeMap<>(answers);
         doubtful.values().removeIf(addresses -> addresses.size() < 2 || ofOthers.containsAll(addresses));
         String unknown =
                 listed(doubtful.values().stream().flatMap(List::stream).toList(), Predicate.not(ofOthers::contains));
@@ -63,8 +62,8 @@ record StaleDnsRecordRemedy(Set<String> ofNode, Set<String> ofOthers) {
         return PublicAddressClassifier.isPublic(InetAddress.ofLiteral(address));
     }
 
-    private static String listed(Collection<String> addresses, Predicate<String> desired) {
-        return addresses.stream().filter(desired).distinct().sorted().collect(Collectors.joining(", "));
+    private static String listed(Collection<String> addresses, Predicate<String> filter) {
+        return addresses.stream().filter(filter).distinct().sorted().collect(Collectors.joining(", "));
     }
 
     private static String names(Map<String, List<String>> sorted) {

@@ -85,7 +85,7 @@ public final class TraefikDrainProgress {
      */
     private long streams(Stages stages, BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
         List<TcpConnectionIdleTimes> own = connections.stream()
-                .filter(one -> backend.addresses().containsKey(one.server()))
+                .filter(connection -> backend.addresses().containsKey(connection.server()))
                 .toList();
         return stages.services()
                 .service(id.service())
@@ -165,7 +165,7 @@ public final class TraefikDrainProgress {
                                     server,
                                     poller.loadedServices().during(drains),
                                     isClosed(stages, service) ? Set.of() : stillInUse)
-                            .ifPresent(one -> drained.put(backend.id(), one));
+                            .ifPresent(found -> drained.put(backend.id(), found));
                 } else if (backend.local()) {
                     drained.put(
                             backend.id(), labelled(service.route().get(), isClosed(stages, service), stages, traefik));
@@ -222,9 +222,9 @@ public final class TraefikDrainProgress {
     private static Stream<Router> routersOf(DiscoveredRoute route, Stages stages, TraefikConfig traefik) {
         return stages.discovery().view().own().stream()
                 .flatMap(routes -> routes.routes().stream())
-                .filter(offered -> offered.host().equals(route.host())
-                        && offered.path().orElse("/").equals(route.path()))
-                .flatMap(offered -> Stream.ofNullable(traefik.http().routers().get(offered.router())));
+                .filter(own -> own.host().equals(route.host())
+                        && own.path().orElse("/").equals(route.path()))
+                .flatMap(own -> Stream.ofNullable(traefik.http().routers().get(own.router())));
     }
 
     private static Stream<URI> servers(Stream<Router> routers, TraefikConfig traefik) {

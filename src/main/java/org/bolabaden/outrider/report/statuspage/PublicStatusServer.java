@@ -40,18 +40,18 @@ public final class PublicStatusServer implements Stage {
     private static final int IDLE_SECONDS = 10;
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Pattern BADGE = Pattern.compile("/(badge|uptime)/([^/]+)\\.svg");
-    private static final Answer NOT_FOUND = new Answer(404, "text/plain", "There is no such page.\n");
+    private static final Response NOT_FOUND = new Response(404, "text/plain", "There is no such page.\n");
 
     private final Vertx vertx;
     private final HistoryRecordingStage history;
     private final EventSink events;
     private final Set<HttpConnection> connections = new LinkedHashSet<>();
-    private final Map<String, Answer> responses = new HashMap<>();
+    private final Map<String, Response> responses = new HashMap<>();
     private Optional<StatusPageSettings> settings = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
     private Deadline stale = Deadline.now();
 
-    private record Answer(int status, String type, String body) {}
+    private record Response(int status, String type, String body) {}
 
     /** Creates the stage, which listens once {@code status_page} is configured. */
     public PublicStatusServer(Vertx vertx, HistoryRecordingStage history, EventSink events) {
@@ -67,7 +67,7 @@ public final class PublicStatusServer implements Stage {
         responses.clear();
         if (!before.equals(settings.map(StatusPageSettings::listen))) {
             Future<Void> free = server.map(HttpServer::close).orElseGet(Future::succeededFuture);
-            server = settings.map(desired -> listen(desired.listen(), free));
+            server = settings.map(page -> listen(page.listen(), free));
         }
     }
 
@@ -76,7 +76,7 @@ public final class PublicStatusServer implements Stage {
                         new HttpServerOptions().setIdleTimeout(IDLE_SECONDS).setHttp2ClearTextEnabled(false))
                 .connectionHandler(this::admit)
                 .exceptionHandler(gone -> {})
-                .requestHandler(this::answer);
+                .requestHandler(this::respond);
         free.transform(any -> made.listen(at.port(), at.host()))
                 .onFailure(taken -> events.emit(Event.warn("status_page_failed")
                         .reason("status_page.listen: cannot listen on " + at + ": " + taken.getMessage()
@@ -97,12 +97,12 @@ public final class PublicStatusServer implements Stage {
         connections.remove(connection);
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-        Answer response = reads
+        Response response = reads
                 ? fresh(String.valueOf(request.path()))
-                : new Answer(405, "text/plain", "This page can only be read.\n");
+                : new Response(405, "text/plain", "This page can only be read.\n");
         if (request.response().writeQueueFull()) {
             // The client keeps sending requests without reading the responses.
             request.connection().close();
@@ -119,7 +119,7 @@ public final class PublicStatusServer implements Stage {
                 .end(response.body);
     }
 
-    private synchronized Answer fresh(String path) {
+    private synchronized Response fresh(String path) {
         if (stale.hasPassed()) {
             stale = Deadline.after(FRESH);
             responses.clear();
@@ -131,22 +131,22 @@ public final class PublicStatusServer implements Stage {
                 NOT_FOUND);
     }
 
-    private Optional<Answer> make(String path, StatusPageSettings shown) {
+    private Optional<Response> make(String path, StatusPageSettings shown) {
         Stream<String> names = shown.services().stream().map(ServiceName::value);
         Matcher badge = BADGE.matcher(path);
         if (badge.matches()) {
             return names.filter(badge.group(2)::equals)
                     .findFirst()
-                    .map(name -> new Answer(
+                    .map(name -> new Response(
                             200, "image/svg+xml", row(name).badge(badge.group(1).equals("uptime"))));
         }
         Supplier<PublicStatus> status =
                 () -> new PublicStatus(shown.title(), names.map(this::row).toList());
         return switch (path) {
-            case "/" -> Optional.of(new Answer(200, "text/html", status.get().html()));
+            case "/" -> Optional.of(new Response(200, "text/html", status.get().html()));
             case "/status.json" ->
-                Optional.of(new Answer(200, "application/json", status.get().json()));
-            case "/style.css" -> Optional.of(new Answer(200, "text/css", style()));
+                Optional.of(new Response(200, "application/json", status.get().json()));
+            case "/style.css" -> Optional.of(new Response(200, "text/css", style()));
             default -> Optional.empty();
         };
     }

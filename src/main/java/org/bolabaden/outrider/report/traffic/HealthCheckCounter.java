@@ -17,18 +17,19 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 /** Counts this node's checks: those that failed, and those that an owner's Traefik takes for clients. Never blocks. */
 public final class HealthCheckCounter {
     private static final int FIRST_ERROR = 500;
-    // A broken hop answers so. The owner has not counted that request, so a report of it would cancel one of its clients.
+    // A broken hop answers so. The owner has not counted that request, so a report of it would cancel one of its
+    // clients.
     private static final Set<Integer> OF_A_GATEWAY = Set.of(502, 503, 504);
 
     private final Supplier<Registry> registry;
-    private final ProbeRequestCountExchange notices;
+    private final ProbeRequestCountExchange exchange;
     final ProxyProbeCountSubtractor atHaproxy = new ProxyProbeCountSubtractor();
     final ProxyProbeCountSubtractor atTraefik = new ProxyProbeCountSubtractor();
     private final Map<ServiceName, Long> failures = new ConcurrentHashMap<>();
 
-    public HealthCheckCounter(Supplier<Registry> registry, ProbeRequestCountExchange notices) {
+    public HealthCheckCounter(Supplier<Registry> registry, ProbeRequestCountExchange exchange) {
         this.registry = registry;
-        this.notices = notices;
+        this.exchange = exchange;
     }
 
     /** Takes the result of a check that was really sent. */
@@ -42,9 +43,9 @@ public final class HealthCheckCounter {
         // The TCP handshake takes one round trip, which Traefik's own measure of the request does not have.
         double seconds = Math.max(0, took.total() - took.dns() - took.tls() - 2 * took.connect()) / 1e9;
         if (backend.local()) {
-            notices.madeHere(check, seconds);
+            exchange.madeHere(check, seconds);
         } else {
-            notices.madeAt(backend.node(), check, seconds);
+            exchange.madeAt(backend.node(), check, seconds);
         }
     }
 
@@ -62,15 +63,15 @@ public final class HealthCheckCounter {
     }
 
     /** Takes a request that went through one of this node's proxies, which has counted it like a client's. */
-    public void visited(Backend backend, boolean byHaproxy, int status, Duration took) {
+    public void probed(Backend backend, boolean byHaproxy, int status, Duration took) {
         ProbeRequestCountExchange.Checked check =
                 new ProbeRequestCountExchange.Checked(backend.id().service(), status >= FIRST_ERROR);
         if (!isDiscovered(backend)) {
             (byHaproxy ? atHaproxy : atTraefik).add(backend.id().service(), check.failed());
         } else if (backend.local()) {
-            notices.madeHere(check, took.toNanos() / 1e9);
+            exchange.madeHere(check, took.toNanos() / 1e9);
         } else if (!OF_A_GATEWAY.contains(status)) {
-            notices.madeAt(backend.node(), check, took.toNanos() / 1e9);
+            exchange.madeAt(backend.node(), check, took.toNanos() / 1e9);
         }
     }
 
@@ -88,8 +89,8 @@ public final class HealthCheckCounter {
         }
     }
 
-    ProbeRequestCountExchange notices() {
-        return notices;
+    ProbeRequestCountExchange exchange() {
+        return exchange;
     }
 
     long failures(ServiceName service) {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class ProxyProbeCountSubtractor {
 
     // A request that no reading has shown by then was not counted, and must not cancel a client's.
-    private static final Duration MAX = Duration.ofSeconds(15);
+    private static final Duration MAX_OWED = Duration.ofSeconds(15);
 
     private final Map<ServiceName, Owed> owed = new HashMap<>();
 
@@ -23,8 +23,8 @@ final class ProxyProbeCountSubtractor {
     synchronized void add(ServiceName service, boolean failed) {
         owed.merge(
                 service,
-                new Owed(failed ? 0 : 1, failed ? 1 : 0, Deadline.after(MAX)),
-                (old, one) -> new Owed(old.answered + one.answered, old.failed + one.failed, one.deadline));
+                new Owed(failed ? 0 : 1, failed ? 1 : 0, Deadline.after(MAX_OWED)),
+                (old, added) -> new Owed(old.answered + added.answered, old.failed + added.failed, added.deadline));
     }
 
     /** Returns the clients' part of a counter's growth. */

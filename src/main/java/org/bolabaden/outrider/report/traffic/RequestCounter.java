@@ -70,7 +70,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     public Map<String, Traffic> traffic() {
         return update().stream()
                 .filter(ServiceTrafficTotals::isCounted)
-                .collect(Collectors.toMap(one -> one.service().value(), ServiceTrafficTotals::traffic));
+                .collect(Collectors.toMap(service -> service.service().value(), ServiceTrafficTotals::traffic));
     }
 
     private synchronized List<ServiceTrafficTotals> update() {
@@ -105,7 +105,7 @@ public final class RequestCounter implements MetricsWriter.Source {
                 inputs.routers().get(),
                 inputs.traefik().takeGrowth(),
                 inputs.traefik().changedAt(),
-                inputs.checks().notices().take(),
+                inputs.checks().exchange().take(),
                 service -> isUnserved(registry, service),
                 System.nanoTime()));
     }

@@ -19,37 +19,39 @@ public final class RequestMetrics {
         out.counter(
                 "outrider_service_requests_total",
                 "Client requests to the service, or sessions if it is not HTTP. Each is counted on only one node.");
-        counted.forEach(one -> sample(out, "", one).is(one.counts().requests()));
+        counted.forEach(service -> sample(out, "", service).is(service.counts().requests()));
         out.counter("outrider_service_errors_total", "Errors of the service's requests, by kind.");
-        counted.forEach(one -> errors(out, one));
+        counted.forEach(service -> errors(out, service));
         out.family(
                 "outrider_service_response_seconds",
                 MetricsWriter.MetricType.SUMMARY,
                 "Response time of the service's requests.");
-        counted.stream().filter(ServiceTrafficTotals::isHttp).forEach(one -> {
-            sample(out, "_sum", one).is(one.counts().seconds());
-            sample(out, "_count", one).is(one.counts().timed());
+        counted.stream().filter(ServiceTrafficTotals::isHttp).forEach(service -> {
+            sample(out, "_sum", service).is(service.counts().seconds());
+            sample(out, "_count", service).is(service.counts().timed());
         });
         out.counter(
                 "outrider_service_failed_checks_total", "This node's checks of the service's backends that failed.");
-        services.forEach(one -> sample(out, "", one).is(one.failedChecks()));
+        services.forEach(service -> sample(out, "", service).is(service.failedChecks()));
     }
 
-    private static void errors(MetricsWriter out, ServiceTrafficTotals one) {
-        if (one.isHttp()) {
-            sample(out, "", one).label("kind", "http_5xx").is(one.counts().responses5xx());
+    private static void errors(MetricsWriter out, ServiceTrafficTotals service) {
+        if (service.isHttp()) {
+            sample(out, "", service)
+                    .label("kind", "http_5xx")
+                    .is(service.counts().responses5xx());
         }
-        if (one.haproxy().isPresent()) {
-            RequestCounts.Faults faults = one.counts().haproxy();
-            sample(out, "", one).label("kind", "connect").is(faults.connect());
-            sample(out, "", one).label("kind", "response").is(faults.response());
-            sample(out, "", one).label("kind", "retry").is(faults.retries());
-            sample(out, "", one).label("kind", "redispatch").is(faults.redispatches());
+        if (service.haproxy().isPresent()) {
+            RequestCounts.Faults faults = service.counts().haproxy();
+            sample(out, "", service).label("kind", "connect").is(faults.connect());
+            sample(out, "", service).label("kind", "response").is(faults.response());
+            sample(out, "", service).label("kind", "retry").is(faults.retries());
+            sample(out, "", service).label("kind", "redispatch").is(faults.redispatches());
         }
     }
 
-    private static MetricsWriter sample(MetricsWriter out, String ending, ServiceTrafficTotals one) {
+    private static MetricsWriter sample(MetricsWriter out, String ending, ServiceTrafficTotals service) {
         return (ending.isEmpty() ? out.sample() : out.sample(ending))
-                .label("service", one.service().value());
+                .label("service", service.service().value());
     }
 }

@@ -22,14 +22,14 @@ public record RequestPathStepFault(
     /** The kind of fault of a name that had an address in DNS, and has none now. */
     public static final String LOST_ADDRESS = "lost_address";
 
-    private static final int MAX = 600;
+    private static final int MAX_TEXT = 600;
 
     /** Makes each text one printable line, since it may quote a label, another program or a peer. */
     public RequestPathStepFault {
-        kind = PrintableText.line(kind, MAX);
-        title = PrintableText.line(title, MAX);
-        why = PrintableText.line(why, MAX);
-        next = PrintableText.line(next, MAX);
+        kind = PrintableText.line(kind, MAX_TEXT);
+        title = PrintableText.line(title, MAX_TEXT);
+        why = PrintableText.line(why, MAX_TEXT);
+        next = PrintableText.line(next, MAX_TEXT);
     }
 
     /** Returns the title as a sentence about these hosts. */

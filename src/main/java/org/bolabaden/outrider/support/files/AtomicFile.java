@@ -177,20 +177,20 @@ public final class AtomicFile {
     }
 
     private static void keepOwner(Path from, Path to) throws IOException {
-        Map<String, Object> desired = Files.readAttributes(from, "unix:uid,gid");
+        Map<String, Object> original = Files.readAttributes(from, "unix:uid,gid");
         Map<String, Object> given = Files.readAttributes(to, "unix:uid,gid");
         for (String id : new String[] {"gid", "uid"}) {
-            Object want = desired.get(id);
-            if (want == null || want.equals(given.get(id))) {
+            Object value = original.get(id);
+            if (value == null || value.equals(given.get(id))) {
                 continue;
             }
             try {
-                Files.setAttribute(to, "unix:" + id, want, LinkOption.NOFOLLOW_LINKS);
+                Files.setAttribute(to, "unix:" + id, value, LinkOption.NOFOLLOW_LINKS);
             } catch (FileSystemException refused) {
                 throw new FileSystemException(
                         from.toString(),
                         null,
-                        "its owner and group (" + desired.get("uid") + ":" + desired.get("gid")
+                        "its owner and group (" + original.get("uid") + ":" + original.get("gid")
                                 + ") cannot be kept by this user; run as the owner or as root");
             }
         }

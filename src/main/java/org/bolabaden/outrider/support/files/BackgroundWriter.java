@@ -40,7 +40,7 @@ public final class BackgroundWriter implements AutoCloseable {
         executor.shutdown();
         try {
             executor.awaitTermination(AT_STOP.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

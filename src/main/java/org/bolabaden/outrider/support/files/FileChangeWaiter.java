@@ -108,8 +108,8 @@ public final class FileChangeWaiter implements AutoCloseable {
     }
 
     /** Returns when one of the paths may have changed, when the time is over, or when this object is closed. */
-    public void await(Duration max) throws InterruptedException {
-        Deadline deadline = Deadline.after(max);
+    public void await(Duration timeout) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
         try {
             WatchKey key;
             do {
@@ -121,11 +121,11 @@ public final class FileChangeWaiter implements AutoCloseable {
     }
 
     private boolean isOfInterest(WatchKey key) {
-        Set<Path> desired = names.getOrDefault(key, Set.of());
+        Set<Path> watched = names.getOrDefault(key, Set.of());
         List<WatchEvent<?>> events = key.pollEvents();
         key.reset();
-        return desired.isEmpty()
-                || events.stream().anyMatch(event -> !(event.context() instanceof Path name) || desired.contains(name));
+        return watched.isEmpty()
+                || events.stream().anyMatch(event -> !(event.context() instanceof Path name) || watched.contains(name));
     }
 
     @Override

@@ -11,7 +11,7 @@ public final class FileErrorMessages {
     private FileErrorMessages() {}
 
     /** Explains why a file cannot be read or written, without quoting its content. */
-    public static String words(IOException failed) {
+    public static String describe(IOException failed) {
         return switch (failed) {
             case AccessDeniedException denied -> "Outrider's user has no permission for " + denied.getFile();
             case NoSuchFileException missing -> missing.getFile() + " does not exist";

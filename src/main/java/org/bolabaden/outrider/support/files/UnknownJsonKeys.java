@@ -11,7 +11,7 @@ import java.util.Set;
  * {@code notes}.
  */
 public final class UnknownJsonKeys {
-    private static final int MAX = 5;
+    private static final int MAX_KEYS = 5;
 
     private UnknownJsonKeys() {}
 
@@ -20,7 +20,7 @@ public final class UnknownJsonKeys {
         return object.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(key -> !known.contains(key) && !key.equals("notes"))
-                .limit(MAX)
+                .limit(MAX_KEYS)
                 .map(key -> key.matches("[A-Za-z0-9_.-]{1,64}") ? key : "?")
                 .toList();
     }

@@ -28,7 +28,7 @@ public final class BlockingHttpClient {
     private static final int HTTPS = 443;
 
     private final Supplier<SSLSocketFactory> tls;
-    private final int max;
+    private final int maxBodyBytes;
     private volatile Optional<InetAddress> lastGood = Optional.empty();
 
     /** A response with the beginning of its body. The names of its headers are compared without regard to case. */
@@ -38,11 +38,11 @@ public final class BlockingHttpClient {
      * Creates the client without connecting.
      *
      * @param tls decides which servers are trusted; it is asked only for https
-     * @param max how many bytes of a body are read
+     * @param maxBodyBytes how many bytes of a body are read
      */
-    public BlockingHttpClient(Supplier<SSLSocketFactory> tls, int max) {
+    public BlockingHttpClient(Supplier<SSLSocketFactory> tls, int maxBodyBytes) {
         this.tls = tls;
-        this.max = max;
+        this.maxBodyBytes = maxBodyBytes;
     }
 
     /**
@@ -90,8 +90,8 @@ public final class BlockingHttpClient {
         String target = (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
                 + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
         try (HttpExchange exchange = new HttpExchange(new SocketBytes(socket))) {
-            int status = exchange.ask(HttpMethod.valueOf(method), target, all, body);
-            return new Response(status, exchange.headers(), ByteBuffer.wrap(exchange.readNBytes(max)));
+            int status = exchange.send(HttpMethod.valueOf(method), target, all, body);
+            return new Response(status, exchange.headers(), ByteBuffer.wrap(exchange.readNBytes(maxBodyBytes)));
         }
     }
 

@@ -54,7 +54,7 @@ public final class HttpExchange extends InputStream {
      *
      * @return the response's status; its body can then be read from this stream
      */
-    public int ask(HttpMethod method, String path, Map<String, String> headers, byte[] body) throws IOException {
+    public int send(HttpMethod method, String path, Map<String, String> headers, byte[] body) throws IOException {
         answered = false;
         ended = false;
         FullHttpRequest request =

@@ -28,22 +28,22 @@ public final class VertxHttpClient {
     private final Vertx vertx;
     private final HostResolver resolver;
     private final Duration deadline;
-    private final int max;
+    private final int maxBodyBytes;
 
     /** An HTTP response: its status, its Retry-After header, and the beginning of its body. */
-    public record Answer(int status, Optional<String> retryAfter, String body) {}
+    public record Response(int status, Optional<String> retryAfter, String body) {}
 
     /**
      * Creates the client without connecting.
      *
      * @param deadline the time limit of each call
-     * @param max how many bytes of a body are read
+     * @param maxBodyBytes how many bytes of a body are read
      */
-    public VertxHttpClient(Vertx vertx, Duration deadline, int max) {
+    public VertxHttpClient(Vertx vertx, Duration deadline, int maxBodyBytes) {
         this.vertx = vertx;
         this.resolver = HostResolver.forClients(vertx);
         this.deadline = deadline;
-        this.max = max;
+        this.maxBodyBytes = maxBodyBytes;
     }
 
     /** A request to which headers may be added. Redirects are not followed. */
@@ -62,7 +62,7 @@ public final class VertxHttpClient {
      * @throws IOException when no response comes in time
      * @throws InterruptedException when the thread is asked to stop
      */
-    public Answer call(RequestOptions request, String body) throws IOException, InterruptedException {
+    public Response call(RequestOptions request, String body) throws IOException, InterruptedException {
         return await(send(request, body, new HttpClientOptions()), deadline);
     }
 
@@ -71,7 +71,7 @@ public final class VertxHttpClient {
      *
      * @param tls the options that say which certificates to trust; without any, the host's roots count
      */
-    public Future<Answer> send(RequestOptions request, String body, HttpClientOptions tls) {
+    public Future<Response> send(RequestOptions request, String body, HttpClientOptions tls) {
         int millis = (int) deadline.toMillis();
         // The connection's own limits end later, so that a silent server always fails by the deadline.
         int later = (int) deadline.plus(MARGIN).toMillis();
@@ -82,13 +82,13 @@ public final class VertxHttpClient {
                 .setConnectTimeout(later)
                 .setIdleTimeout(later)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
-        Promise<Answer> outcome = Promise.promise();
+        Promise<Response> outcome = Promise.promise();
         // The whole call runs on one event loop. From another thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
                 .runOnContext(begin -> resolver.request(client, request)
                         .compose(open -> body.isEmpty() ? open.send() : open.send(Buffer.buffer(body)))
-                        .compose(response -> body(response, max)
-                                .map(read -> new Answer(
+                        .compose(response -> body(response, maxBodyBytes)
+                                .map(read -> new Response(
                                         response.statusCode(),
                                         Optional.ofNullable(response.getHeader("Retry-After")),
                                         read.toString(StandardCharsets.UTF_8))))
@@ -103,12 +103,12 @@ public final class VertxHttpClient {
      * Reads at most the given number of bytes of a response's body. A longer body is cut off there, and its request is
      * reset.
      */
-    public static Future<Buffer> body(HttpClientResponse response, int max) {
+    public static Future<Buffer> body(HttpClientResponse response, int maxBodyBytes) {
         Promise<Buffer> whole = Promise.promise();
         Buffer body = Buffer.buffer();
         response.handler(part -> {
-            body.appendBuffer(part, 0, Math.min(part.length(), max - body.length()));
-            if (body.length() >= max) {
+            body.appendBuffer(part, 0, Math.min(part.length(), maxBodyBytes - body.length()));
+            if (body.length() >= maxBodyBytes) {
                 whole.tryComplete(body);
                 response.request().reset();
             }
@@ -133,7 +133,7 @@ public final class VertxHttpClient {
             throw late(within, stuck);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-            throw cause instanceof TimeoutException ? late(within, cause) : new IOException(words(cause), cause);
+            throw cause instanceof TimeoutException ? late(within, cause) : new IOException(describe(cause), cause);
         }
     }
 
@@ -142,7 +142,7 @@ public final class VertxHttpClient {
     }
 
     /** Returns the exception's message, or its class name if it has none. */
-    public static String words(Throwable failure) {
+    public static String describe(Throwable failure) {
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
     }

@@ -27,8 +27,8 @@ public final class VertxLoops {
 
     private record Threads(UnaryOperator<String> rename) implements VertxThreadFactory {
         @Override
-        public VertxThread newVertxThread(Runnable work, String name, boolean worker, long max, TimeUnit unit) {
-            return VertxThreadFactory.super.newVertxThread(work, rename.apply(name), worker, max, unit);
+        public VertxThread newVertxThread(Runnable work, String name, boolean worker, long maxExecTime, TimeUnit unit) {
+            return VertxThreadFactory.super.newVertxThread(work, rename.apply(name), worker, maxExecTime, unit);
         }
     }
 

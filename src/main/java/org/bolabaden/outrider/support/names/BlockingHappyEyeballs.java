@@ -75,13 +75,13 @@ public final class BlockingHappyEyeballs {
                     return attempt;
                 }
             }
-            requireHope(deadline);
+            failIfOver(deadline);
             Duration wait = untried.isEmpty() ? deadline.remaining() : next.remaining();
             selector.select(ready -> {}, Math.max(1, wait.toMillis()));
         }
     }
 
-    private void requireHope(Deadline deadline) throws IOException {
+    private void failIfOver(Deadline deadline) throws IOException {
         if (attempts.isEmpty() && untried.isEmpty()) {
             throw new ConnectException(failure.flatMap(cause -> Optional.ofNullable(cause.getMessage()))
                     .orElse("Network is unreachable"));

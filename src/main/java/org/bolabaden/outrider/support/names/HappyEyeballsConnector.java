@@ -26,7 +26,7 @@ final class HappyEyeballsConnector<T> {
     static final Duration HEAD_START = Duration.ofMillis(250);
 
     // A name server can return thousands of addresses, and each attempt takes a descriptor.
-    private static final int MAX = 16;
+    private static final int MAX_ADDRESSES = 16;
 
     private final List<InetAddress> addresses;
     private final Function<InetAddress, Future<T>> connect;
@@ -67,7 +67,7 @@ final class HappyEyeballsConnector<T> {
                 .forEach(one ->
                         ((one instanceof Inet4Address) == (first instanceof Inet4Address) ? same : other).add(one));
         List<InetAddress> ordered = new ArrayList<>();
-        while (ordered.size() < MAX && !(same.isEmpty() && other.isEmpty())) {
+        while (ordered.size() < MAX_ADDRESSES && !(same.isEmpty() && other.isEmpty())) {
             Optional.ofNullable(same.poll()).ifPresent(ordered::add);
             Optional.ofNullable(other.poll()).ifPresent(ordered::add);
         }

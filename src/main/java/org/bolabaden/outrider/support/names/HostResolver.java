@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 public final class HostResolver {
     private static final Duration FRESH = Duration.ofSeconds(30);
     // A failed lookup is retried soon, since a container may be starting or a name server coming back.
-    private static final Duration AGAIN = Duration.ofSeconds(2);
-    private static final int MAX = 1_000;
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+    private static final int MAX_CACHED = 1_000;
     private static final int THREADS = 4;
 
     private final WorkerExecutor workers;
@@ -47,7 +47,7 @@ public final class HostResolver {
     private final InstantSource clock;
     private final Supplier<Set<InetAddress>> interfaces;
     private final Map<String, CacheEntry> known = new HashMap<>();
-    private final Map<String, Future<List<InetAddress>>> asked = new HashMap<>();
+    private final Map<String, Future<List<InetAddress>>> pending = new HashMap<>();
     private final Map<String, InetAddress> lastGood = new HashMap<>();
     private volatile Set<InetAddress> ownAddresses = Set.of();
 
@@ -177,7 +177,7 @@ public final class HostResolver {
         }
         CacheEntry found = known.get(host);
         if (found == null) {
-            return ask(host);
+            return startLookup(host);
         }
         Instant now = clock.instant();
         // An entry that expires too far in the future is old too, so that setting the clock back does not prolong it.
@@ -188,23 +188,23 @@ public final class HostResolver {
         if (!old) {
             return last;
         }
-        Future<List<InetAddress>> news = ask(host);
-        return found.addresses().isEmpty() ? news : last;
+        Future<List<InetAddress>> fresh = startLookup(host);
+        return found.addresses().isEmpty() ? fresh : last;
     }
 
-    private Future<List<InetAddress>> ask(String host) {
-        Future<List<InetAddress>> before = asked.get(host);
+    private Future<List<InetAddress>> startLookup(String host) {
+        Future<List<InetAddress>> before = pending.get(host);
         if (before != null) {
             return before;
         }
-        if (known.size() >= MAX) {
+        if (known.size() >= MAX_CACHED) {
             known.clear();
             lastGood.clear();
         }
-        Future<List<InetAddress>> response = workers.executeBlocking(() -> lookUp(host), false);
-        asked.put(host, response);
-        response.onComplete(done -> found(host, done));
-        return response;
+        Future<List<InetAddress>> result = workers.executeBlocking(() -> lookUp(host), false);
+        pending.put(host, result);
+        result.onComplete(done -> found(host, done));
+        return result;
     }
 
     private List<InetAddress> lookUp(String host) throws IOException, InterruptedException {
@@ -215,18 +215,18 @@ public final class HostResolver {
         return addresses;
     }
 
-    private synchronized void found(String host, AsyncResult<List<InetAddress>> response) {
-        asked.remove(host);
+    private synchronized void found(String host, AsyncResult<List<InetAddress>> result) {
+        pending.remove(host);
         Instant now = clock.instant();
         CacheEntry last = known.get(host);
         known.put(
                 host,
-                response.succeeded()
-                        ? new CacheEntry(response.result(), Optional.empty(), now.plus(FRESH))
+                result.succeeded()
+                        ? new CacheEntry(result.result(), Optional.empty(), now.plus(FRESH))
                         : new CacheEntry(
                                 last == null ? List.of() : last.addresses(),
-                                Optional.of(response.cause()),
-                                now.plus(AGAIN)));
+                                Optional.of(result.cause()),
+                                now.plus(RETRY_AFTER)));
     }
 
     /**
@@ -267,8 +267,8 @@ public final class HostResolver {
 
     /** Returns the host's cached addresses without waiting, and starts a lookup if they are missing or old. */
     private List<InetAddress> now(String host) {
-        Future<List<InetAddress>> response = of(host);
-        return response.succeeded() ? response.result() : List.of();
+        Future<List<InetAddress>> result = of(host);
+        return result.succeeded() ? result.result() : List.of();
     }
 
     /**

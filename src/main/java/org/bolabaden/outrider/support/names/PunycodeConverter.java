@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  */
 final class PunycodeConverter {
     private static final int BASE = 36;
-    private static final int MIN = 1;
-    private static final int MAX = 26;
+    private static final int MIN_THRESHOLD = 1;
+    private static final int MAX_THRESHOLD = 26;
     private static final int SKEW = 38;
     private static final int DAMP = 700;
     private static final int FIRST_BIAS = 72;
@@ -85,7 +85,7 @@ final class PunycodeConverter {
     private static void append(StringBuilder out, int delta, int bias) {
         int rest = delta;
         for (int k = BASE; ; k += BASE) {
-            int threshold = Math.clamp(k - bias, MIN, MAX);
+            int threshold = Math.clamp(k - bias, MIN_THRESHOLD, MAX_THRESHOLD);
             if (rest < threshold) {
                 out.append(digit(rest));
                 return;
@@ -103,10 +103,10 @@ final class PunycodeConverter {
         int rest = first ? delta / DAMP : delta / 2;
         rest += rest / length;
         int k = 0;
-        while (rest > (BASE - MIN) * MAX / 2) {
-            rest /= BASE - MIN;
+        while (rest > (BASE - MIN_THRESHOLD) * MAX_THRESHOLD / 2) {
+            rest /= BASE - MIN_THRESHOLD;
             k += BASE;
         }
-        return k + (BASE - MIN + 1) * rest / (rest + SKEW);
+        return k + (BASE - MIN_THRESHOLD + 1) * rest / (rest + SKEW);
     }
 }

@@ -22,7 +22,7 @@ public final class ConfigExcerptRedactor {
      */
     private static final int SHORT = 5;
 
-    private static final int MAX = 80;
+    private static final int MAX_LENGTH = 80;
     // A text of several words is quoted in messages only up to this length. Two short words may be a name, but a longer
     // text may be a passphrase.
     private static final int MAX_WITH_SPACE = 12;
@@ -58,7 +58,7 @@ public final class ConfigExcerptRedactor {
     private static boolean isPlain(String text) {
         return text.length() <= SHORT
                 || ADDRESS.matcher(text).matches()
-                || (text.length() <= MAX
+                || (text.length() <= MAX_LENGTH
                         && (text.length() <= MAX_WITH_SPACE || !hasWords(text))
                         && JOINED.matcher(text).matches()
                         && arePlain(List.of(PART.split(text))));

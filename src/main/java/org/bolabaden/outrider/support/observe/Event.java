@@ -110,8 +110,8 @@ public record Event(
 
     /** Returns this event at level info, which triggers no notification, with the reason for muting it. */
     public Event muted(String why) {
-        String told = MUTED + why + reason.map(own -> "; " + own).orElse("");
-        return new Event(Level.INFO, name, service, backend, from, to, Optional.of(told), duration);
+        String text = MUTED + why + reason.map(own -> "; " + own).orElse("");
+        return new Event(Level.INFO, name, service, backend, from, to, Optional.of(text), duration);
     }
 
     public Event took(Duration value) {

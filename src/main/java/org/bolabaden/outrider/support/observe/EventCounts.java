@@ -10,13 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * fixed.
  */
 public final class EventCounts {
-    private final Map<Tags, Long> told = new ConcurrentHashMap<>();
+    private final Map<Tags, Long> logged = new ConcurrentHashMap<>();
     private final Map<Tags, Long> suppressed = new ConcurrentHashMap<>();
 
     EventCounts() {}
 
-    void told(Event event) {
-        told.merge(Tags.of("event", event.name(), "level", event.level().word()), 1L, Long::sum);
+    void logged(Event event) {
+        logged.merge(Tags.of("event", event.name(), "level", event.level().word()), 1L, Long::sum);
     }
 
     void suppressed(Event event) {
@@ -25,7 +25,7 @@ public final class EventCounts {
 
     /** Registers the counters as metrics. */
     public void register(DynamicLabelMeters meters) {
-        meters.counters("outrider.events", "Events logged, by name and level.", () -> told);
+        meters.counters("outrider.events", "Events logged, by name and level.", () -> logged);
         meters.counters(
                 "outrider.events.suppressed",
                 "Events suppressed because they repeated too often for one backend or service.",

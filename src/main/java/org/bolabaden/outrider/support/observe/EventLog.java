@@ -45,7 +45,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     private final Optional<RotatingEventLogFile> file;
     private final EventCounts counts = new EventCounts();
     // Guarded by the lock on the recent events.
-    private final EventRateLimit suppression = new EventRateLimit();
+    private final EventRateLimit rateLimit = new EventRateLimit();
     private final BlockingQueue<RecordedEvent> toWrite = new ArrayBlockingQueue<>(QUEUE);
     private final Deque<RecordedEvent> recent = new ArrayDeque<>();
     private final List<Consumer<RecordedEvent>> followers = new CopyOnWriteArrayList<>();
@@ -113,7 +113,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         boolean admitted;
         synchronized (recent) {
             Instant now = clock.instant();
-            admitted = suppression.admits(event, now);
+            admitted = rateLimit.admits(event, now);
             recorded = admitted ? remember(event, now) : new RecordedEvent(0, now, event);
         }
         if (admitted) {
@@ -135,7 +135,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     }
 
     private void pass(RecordedEvent recorded) {
-        counts.told(recorded.event());
+        counts.logged(recorded.event());
         if (!toWrite.offer(recorded)) {
             dropped.incrementAndGet();
         }
@@ -187,7 +187,7 @@ public final class EventLog implements EventSink, AutoCloseable {
             while (!closed || !toWrite.isEmpty()) {
                 RecordedEvent next = toWrite.poll(pause.toMillis(), TimeUnit.MILLISECONDS);
                 synchronized (recent) {
-                    pause = next != null || suppression.hasUntold() ? TICK : IDLE;
+                    pause = next != null || rateLimit.hasSuppressed() ? TICK : IDLE;
                 }
                 if (next != null && !next.equals(WAKE_UP)) {
                     write(next);
@@ -216,7 +216,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         if (count > 0) {
             Event event = Event.warn("events_dropped")
                     .reason(count + " lines were dropped, because Outrider's output was not read fast enough");
-            counts.told(event);
+            counts.logged(event);
             write(new RecordedEvent(0, clock.instant(), event));
         }
     }
@@ -224,7 +224,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     private void reportSuppressed(Instant now) {
         List<RecordedEvent> summaries;
         synchronized (recent) {
-            summaries = remember(suppression.due(now), now);
+            summaries = remember(rateLimit.due(now), now);
         }
         summaries.forEach(this::pass);
     }
@@ -238,7 +238,7 @@ public final class EventLog implements EventSink, AutoCloseable {
     public void close() {
         List<RecordedEvent> summaries;
         synchronized (recent) {
-            summaries = remember(suppression.rest(), clock.instant());
+            summaries = remember(rateLimit.rest(), clock.instant());
         }
         summaries.forEach(this::pass);
         closed = true;

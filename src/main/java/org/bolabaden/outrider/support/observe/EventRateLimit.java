@@ -23,7 +23,7 @@ final class EventRateLimit {
     static final Duration REFILL = Duration.ofSeconds(10);
     // The delay before suppressed events are summarised. It keeps the summary within a minute, even if the writer is
     // busy.
-    static final Duration TOLD_AFTER = Duration.ofSeconds(45);
+    static final Duration SUMMARY_DELAY = Duration.ofSeconds(45);
 
     private final Map<Key, Bucket> buckets = new HashMap<>();
 
@@ -44,16 +44,16 @@ final class EventRateLimit {
      * A token bucket of the event rate limit that is not full, because recent events have drawn on it.
      *
      * @param fullAt when it will be full again
-     * @param untold the suppressed events that have not been reported yet
+     * @param suppressed the suppressed events that have not been reported yet
      */
-    private record Bucket(Instant fullAt, Optional<Untold> untold) {
+    private record Bucket(Instant fullAt, Optional<Suppressed> suppressed) {
         /**
          * Returns the rate limit's bucket with its remaining refill time capped at {@code whole}, so that setting the
          * clock back does not suppress events for longer.
          */
         Bucket at(Instant now, Duration whole) {
             Instant latest = now.plus(whole);
-            return fullAt.isAfter(latest) ? new Bucket(latest, untold) : this;
+            return fullAt.isAfter(latest) ? new Bucket(latest, suppressed) : this;
         }
 
         boolean empty(Instant now, Duration whole) {
@@ -61,19 +61,19 @@ final class EventRateLimit {
         }
 
         Bucket less(Instant now) {
-            return new Bucket((fullAt.isAfter(now) ? fullAt : now).plus(REFILL), untold);
+            return new Bucket((fullAt.isAfter(now) ? fullAt : now).plus(REFILL), suppressed);
         }
 
-        Bucket with(Untold other) {
+        Bucket with(Suppressed other) {
             return new Bucket(fullAt, Optional.of(other));
         }
 
-        Bucket told() {
+        Bucket summarised() {
             return new Bucket(fullAt, Optional.empty());
         }
 
         boolean forgettable(Instant now) {
-            return untold.isEmpty() && !fullAt.isAfter(now);
+            return suppressed.isEmpty() && !fullAt.isAfter(now);
         }
     }
 
@@ -84,12 +84,12 @@ final class EventRateLimit {
      * @param since when the first was suppressed
      * @param last the most recent one
      */
-    private record Untold(int count, Instant since, Event last) {
+    private record Suppressed(int count, Instant since, Event last) {
         boolean due(Instant now) {
-            return now.isBefore(since) || !now.isBefore(since.plus(TOLD_AFTER));
+            return now.isBefore(since) || !now.isBefore(since.plus(SUMMARY_DELAY));
         }
 
-        Event told() {
+        Event summary() {
             Event summary = Event.warn("events_suppressed")
                     .reason("suppressed " + count + " " + last.name() + " event(s) over the rate limit; the last one"
                             + last.reason().map(reason -> ": " + reason).orElse(" had no reason"));
@@ -111,22 +111,22 @@ final class EventRateLimit {
         Bucket bucket =
                 buckets.getOrDefault(key, new Bucket(now, Optional.empty())).at(now, key.whole());
         boolean admitted = !bucket.empty(now, key.whole());
-        buckets.put(key, admitted ? bucket.less(now) : bucket.with(counted(bucket.untold(), event, now)));
+        buckets.put(key, admitted ? bucket.less(now) : bucket.with(counted(bucket.suppressed(), event, now)));
         return admitted;
     }
 
-    private static Untold counted(Optional<Untold> before, Event event, Instant now) {
-        return before.map(untold -> new Untold(untold.count() + 1, untold.since(), event))
-                .orElseGet(() -> new Untold(1, now, event));
+    private static Suppressed counted(Optional<Suppressed> before, Event event, Instant now) {
+        return before.map(suppressed -> new Suppressed(suppressed.count() + 1, suppressed.since(), event))
+                .orElseGet(() -> new Suppressed(1, now, event));
     }
 
     /** Returns the summaries of suppressed events that are due now. Each is returned once. */
     List<Event> due(Instant now) {
         List<Event> due = new ArrayList<>();
         buckets.replaceAll((key, bucket) -> {
-            Optional<Untold> untold = bucket.untold().filter(one -> one.due(now));
-            untold.ifPresent(one -> due.add(one.told()));
-            return untold.isPresent() ? bucket.told() : bucket;
+            Optional<Suppressed> suppressed = bucket.suppressed().filter(one -> one.due(now));
+            suppressed.ifPresent(one -> due.add(one.summary()));
+            return suppressed.isPresent() ? bucket.summarised() : bucket;
         });
         buckets.values().removeIf(bucket -> bucket.forgettable(now));
         return due;
@@ -135,16 +135,16 @@ final class EventRateLimit {
     /** Returns the summaries of all suppressed events that have not been reported, whether due or not. */
     List<Event> rest() {
         List<Event> rest = buckets.values().stream()
-                .flatMap(bucket -> bucket.untold().stream())
-                .map(Untold::told)
+                .flatMap(bucket -> bucket.suppressed().stream())
+                .map(Suppressed::summary)
                 .toList();
         buckets.clear();
         return rest;
     }
 
     /** Returns true if a summary will become due. */
-    boolean hasUntold() {
-        return buckets.values().stream().anyMatch(bucket -> bucket.untold().isPresent());
+    boolean hasSuppressed() {
+        return buckets.values().stream().anyMatch(bucket -> bucket.suppressed().isPresent());
     }
 
     /** Returns how many token buckets the rate limit holds in memory. */

@@ -10,13 +10,13 @@ import java.time.Duration;
  */
 final class IdleBackoff {
     // The iteration after this rest finds the changes that nothing publishes, such as an edit of a proxy's file.
-    static final Duration MAX = Duration.ofSeconds(4);
+    static final Duration MAX_REST = Duration.ofSeconds(4);
     private static final int SHARE = 10;
 
     private IdleBackoff() {}
 
     /** Returns whole seconds, which keep the worker in the {@link TimerCoalescer}. */
     static Duration after(Duration unchanged) {
-        return Duration.ofSeconds(Math.clamp(unchanged.toSeconds() / SHARE - 1, 0, MAX.toSeconds()));
+        return Duration.ofSeconds(Math.clamp(unchanged.toSeconds() / SHARE - 1, 0, MAX_REST.toSeconds()));
     }
 }

@@ -36,10 +36,10 @@ public final class KnownSecretsRedactor {
     static final String HIDDEN = "…";
     static final int PART = 8;
 
-    private static final int MIN = 4;
-    private static final int LONGEST = 1_024;
+    private static final int MIN_LENGTH = 4;
+    private static final int MAX_LENGTH = 1_024;
     // The number of secrets kept, enough for a password that changes daily for three months.
-    private static final int MAX = 100;
+    private static final int MAX_SECRETS = 100;
     private static final int MAX_WORD = 16;
     private static final int MARKS = 1 << 16;
     private static final Set<String> OWN_WORDS = Set.of("password", "outrider", "sentinel", "services", "registry");
@@ -53,12 +53,15 @@ public final class KnownSecretsRedactor {
     /** Hides the secret in all output from now on. Of a URL, the user, path and query are secret, but not the host. */
     public void add(String secret) {
         String text = secret.strip();
-        if (text.length() < MIN || text.length() > LONGEST || known.secrets().containsKey(text) || isWord(text)) {
+        if (text.length() < MIN_LENGTH
+                || text.length() > MAX_LENGTH
+                || known.secrets().containsKey(text)
+                || isWord(text)) {
             return;
         }
         synchronized (this) {
             Map<String, Set<String>> next = new LinkedHashMap<>(known.secrets());
-            if (next.size() >= MAX) {
+            if (next.size() >= MAX_SECRETS) {
                 next.remove(next.keySet().iterator().next());
             }
             Set<String> forms = new HashSet<>();
@@ -115,7 +118,7 @@ public final class KnownSecretsRedactor {
     /** The text with an ellipsis in the place of each secret. */
     String without(String text) {
         Index now = known;
-        return now.secrets().isEmpty() || text.length() < MIN ? text : now.without(text);
+        return now.secrets().isEmpty() || text.length() < MIN_LENGTH ? text : now.without(text);
     }
 
     /** An immutable index of the secrets to search for. */
@@ -160,7 +163,7 @@ public final class KnownSecretsRedactor {
         /** Hashes the four characters at the given position. */
         private static int mark(String text, int at) {
             int hash = 0;
-            for (int i = at; i < at + MIN; i++) {
+            for (int i = at; i < at + MIN_LENGTH; i++) {
                 hash = hash * 31 + text.charAt(i);
             }
             return (hash ^ (hash >>> 16)) & (MARKS - 1);
@@ -174,7 +177,7 @@ public final class KnownSecretsRedactor {
                 return without(small);
             }
             BitSet hidden = new BitSet();
-            for (int at = 0; at + MIN <= small.length(); at++) {
+            for (int at = 0; at + MIN_LENGTH <= small.length(); at++) {
                 int length = marks.get(mark(small, at)) ? found(small, at) : 0;
                 if (length > 0) {
                     hidden.set(at, at + length);
@@ -184,15 +187,15 @@ public final class KnownSecretsRedactor {
         }
 
         private int found(String text, int at) {
-            int max = at + PART <= text.length() && parts.contains(text.substring(at, at + PART)) ? PART : 0;
+            int length = at + PART <= text.length() && parts.contains(text.substring(at, at + PART)) ? PART : 0;
             for (String form : whole) {
-                if (form.length() > max
+                if (form.length() > length
                         && text.startsWith(form, at)
                         && (form.length() >= PART || standsAlone(text, at, form))) {
-                    max = form.length();
+                    length = form.length();
                 }
             }
-            return max;
+            return length;
         }
 
         // A short secret counts only as a whole word, so that "test" is not hidden inside "latest".

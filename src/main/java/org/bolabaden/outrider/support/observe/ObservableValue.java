@@ -14,17 +14,17 @@ import java.util.function.BiPredicate;
 public final class ObservableValue<T> {
     private final Set<PeriodicWorker> readers = new CopyOnWriteArraySet<>();
     private final AtomicReference<T> value;
-    private final BiPredicate<T, T> isNews;
+    private final BiPredicate<T, T> isChange;
 
     /** Creates a value that changes whenever an unequal one is set. */
     public ObservableValue(T first) {
         this(first, (before, next) -> !Objects.equals(before, next));
     }
 
-    /** Creates a value that changes whenever {@code isNews} holds for the last one and the next. */
-    public ObservableValue(T first, BiPredicate<T, T> isNews) {
+    /** Creates a value that changes whenever {@code isChange} holds for the last one and the next. */
+    public ObservableValue(T first, BiPredicate<T, T> isChange) {
         this.value = new AtomicReference<>(first);
-        this.isNews = isNews;
+        this.isChange = isChange;
     }
 
     public T get() {
@@ -34,7 +34,7 @@ public final class ObservableValue<T> {
     }
 
     public void set(T next) {
-        if (isNews.test(value.getAndSet(next), next)) {
+        if (isChange.test(value.getAndSet(next), next)) {
             readers.forEach(PeriodicWorker::endRest);
         }
     }

@@ -11,74 +11,77 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * A thread that repeats a task, with pauses, until it is closed. One run of the task is an iteration. Its heartbeat shows if
- * it is stuck. It survives a bug in an iteration, and reports the bug once until an iteration succeeds. Other threads can wake it
- * before its pause is over.
+ * A thread that repeats a task, with pauses, until it is closed. One run of the task is an iteration. Its heartbeat
+ * shows if it is stuck. It survives a bug in an iteration, and reports the bug once until an iteration succeeds. Other
+ * threads can wake it before its pause is over.
  *
- * <p>An iteration that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff},
- * which ends when a {@link ObservableValue} input changes. A change never shortens the pause itself, so a stream of
- * changes causes no further iterations.
+ * <p>An iteration that has nothing under way calls {@link #mayRest}. The pause is then followed by an
+ * {@link IdleBackoff}, which ends when a {@link ObservableValue} input changes. A change never shortens the pause
+ * itself, so a stream of changes causes no further iterations.
  */
 public final class PeriodicWorker implements AutoCloseable {
     /** One iteration of a worker's loop. */
     @FunctionalInterface
-    public interface Turn {
-        /** Does one iteration of work, and returns how long to pause unless {@linkplain PeriodicWorker#wake() woken}. */
+    public interface Iteration {
+        /**
+         * Does one iteration of work, and returns how long to pause unless {@linkplain PeriodicWorker#wake() woken}.
+         */
         Duration run() throws InterruptedException;
     }
 
     private static final ThreadLocal<PeriodicWorker> CURRENT = new ThreadLocal<>();
 
-    private final Turn turn;
+    private final Iteration iteration;
     private final Consumer<Throwable> fault;
     private final Duration afterFault;
-    private final Duration timeout;
+    private final Duration closeTimeout;
     private final Thread thread;
     private final ThreadHeartbeat heartbeat;
     private final long beatNanos;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore signal = new Semaphore(0);
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean changed = new AtomicBoolean(true);
     private final UnaryOperator<Duration> rest;
     private long changedAt;
     private Deadline restUntil = Deadline.now();
-    private boolean faultTold;
+    private boolean faultReported;
     private volatile boolean closed;
 
     /**
      * Creates a worker that runs once it is {@linkplain #start() started}.
      *
-     * @param maxTurn the longest that an iteration may take: its own deadlines plus a wide margin
+     * @param maxIteration the longest that an iteration may take: its own deadlines plus a wide margin
      * @param afterFault the pause after an iteration that threw
-     * @param timeout how long closing waits for the current iteration before interrupting it; zero interrupts at once
+     * @param closeTimeout how long closing waits for the current iteration before interrupting it; zero interrupts at
+     *     once
      * @param fault receives a bug, once until an iteration succeeds
      */
     public PeriodicWorker(
             String name,
-            Duration maxTurn,
+            Duration maxIteration,
             Duration afterFault,
-            Duration timeout,
-            Turn turn,
+            Duration closeTimeout,
+            Iteration iteration,
             Consumer<Throwable> fault) {
-        this(name, maxTurn, afterFault, timeout, turn, fault, IdleBackoff::after);
+        this(name, maxIteration, afterFault, closeTimeout, iteration, fault, IdleBackoff::after);
     }
 
     PeriodicWorker(
             String name,
-            Duration maxTurn,
+            Duration maxIteration,
             Duration afterFault,
-            Duration timeout,
-            Turn turn,
+            Duration closeTimeout,
+            Iteration iteration,
             Consumer<Throwable> fault,
             UnaryOperator<Duration> rest) {
         this.rest = rest;
-        this.turn = turn;
+        this.iteration = iteration;
         this.fault = fault;
         this.afterFault = afterFault;
-        this.timeout = timeout;
+        this.closeTimeout = closeTimeout;
         this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
-        this.heartbeat = new ThreadHeartbeat(thread, maxTurn);
-        this.beatNanos = Math.max(1, maxTurn.toNanos() / 4);
+        this.heartbeat = new ThreadHeartbeat(thread, maxIteration);
+        this.beatNanos = Math.max(1, maxIteration.toNanos() / 4);
     }
 
     /** Starts the worker's thread. Call it once. */
@@ -87,11 +90,12 @@ public final class PeriodicWorker implements AutoCloseable {
     }
 
     /**
-     * Makes the next iteration begin at once, or right after the current one. It never blocks, and any thread may call it.
+     * Makes the next iteration begin at once, or right after the current one. It never blocks, and any thread may call
+     * it.
      */
     public void wake() {
         woken.set(true);
-        news.release();
+        signal.release();
     }
 
     /**
@@ -100,7 +104,7 @@ public final class PeriodicWorker implements AutoCloseable {
      */
     public void endRest() {
         if (!changed.getAndSet(true)) {
-            news.release();
+            signal.release();
         }
     }
 
@@ -109,7 +113,10 @@ public final class PeriodicWorker implements AutoCloseable {
         mayRest(ChronoUnit.FOREVER.getDuration());
     }
 
-    /** Lets the worker rest after this iteration's pause, until some work is due in that time. Only an iteration may call it. */
+    /**
+     * Lets the worker rest after this iteration's pause, until some work is due in that time. Only an iteration may
+     * call it.
+     */
     public void mayRest(Duration untilDue) {
         restUntil = Deadline.after(untilDue);
     }
@@ -140,14 +147,14 @@ public final class PeriodicWorker implements AutoCloseable {
 
     private Duration attempt() throws InterruptedException {
         try {
-            Duration pause = turn.run();
-            faultTold = false;
+            Duration pause = iteration.run();
+            faultReported = false;
             heartbeat.ended(false);
             return pause;
         } catch (RuntimeException | Error bug) {
             // Closing interrupts an iteration, and takes away what it uses.
-            if (!faultTold && !closed) {
-                faultTold = true;
+            if (!faultReported && !closed) {
+                faultReported = true;
                 fault.accept(bug);
             }
             heartbeat.ended(true);
@@ -156,12 +163,12 @@ public final class PeriodicWorker implements AutoCloseable {
         }
     }
 
-    private void pause(Duration desired) throws InterruptedException {
-        Deadline usual = Deadline.after(desired);
+    private void pause(Duration requested) throws InterruptedException {
+        Deadline usual = Deadline.after(requested);
         Deadline rested = usual.plus(rest.apply(Duration.ofNanos(System.nanoTime() - changedAt)));
         while (true) {
             // The flags are set before a permit is given, so they are read after the permits are dropped.
-            news.drainPermits();
+            signal.drainPermits();
             long resting = changed.get()
                     ? 0
                     : Math.min(
@@ -170,7 +177,7 @@ public final class PeriodicWorker implements AutoCloseable {
             if (left == 0 || woken.get() || closed) {
                 return;
             }
-            var _ = news.tryAcquire(Math.min(left, beatNanos), TimeUnit.NANOSECONDS);
+            var _ = signal.tryAcquire(Math.min(left, beatNanos), TimeUnit.NANOSECONDS);
             heartbeat.beat();
         }
     }
@@ -180,12 +187,12 @@ public final class PeriodicWorker implements AutoCloseable {
      *
      * @return whether the thread has ended or was never started
      */
-    public boolean stop(Duration max) {
+    public boolean stop(Duration timeout) {
         closed = true;
         wake();
         try {
-            return thread.getState() == Thread.State.NEW || thread.join(max);
-        } catch (InterruptedException hurried) {
+            return thread.getState() == Thread.State.NEW || thread.join(timeout);
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -194,7 +201,7 @@ public final class PeriodicWorker implements AutoCloseable {
     /** Stops the worker after its current iteration, and interrupts an iteration that takes longer than the timeout. */
     @Override
     public void close() {
-        if (!stop(timeout)) {
+        if (!stop(closeTimeout)) {
             thread.interrupt();
         }
     }

@@ -87,8 +87,8 @@ public final class PrintableText {
     /** Removes secrets. This must happen before the text is cut, or part of a secret at the cut would remain. */
     private static String harmless(String text, int max) {
         // Only the beginning of a long text is searched, because no more than that is shown.
-        int looked = (int) Math.min(text.length(), 2L * max + MAX_SECRET);
-        return KnownSecretsRedactor.ALL.without(TraefikRuleRedactor.of(beginning(text, looked)));
+        int searched = (int) Math.min(text.length(), 2L * max + MAX_SECRET);
+        return KnownSecretsRedactor.ALL.without(TraefikRuleRedactor.of(beginning(text, searched)));
     }
 
     /** The text with every hidden character replaced by a space. */

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  */
 public final class ProgramOutputRedactor {
     private static final String HIDDEN = "…";
-    private static final int MIN = 4;
+    private static final int MIN_SECRET = 4;
     // The limit on a line's length, above that of any real message. A program may print a line that never ends.
-    private static final int MAX = 1_000;
+    private static final int MAX_LENGTH = 1_000;
     private static final String NAMES = "pass(?:word|wd|phrase)?|pwd|secret|token|api[_-]?key|authorization"
             + "|credentials?|cookie|private[_-]?key";
     // Matches "password: x" or "token=x", up to the closing quote or the end of the line.
@@ -68,7 +68,7 @@ public final class ProgramOutputRedactor {
                                 Stream.of(secret, SCHEME.matcher(secret).replaceFirst("")))
                         .flatMap(secret -> Stream.of(secret, secret.substring(secret.indexOf(':') + 1)))
                         // A template expression is only a placeholder for a secret, so it is not hidden.
-                        .filter(secret -> secret.length() >= MIN && !secret.startsWith("{"))
+                        .filter(secret -> secret.length() >= MIN_SECRET && !secret.startsWith("{"))
                         .forEach(found::add);
             }
         });
@@ -77,7 +77,7 @@ public final class ProgramOutputRedactor {
 
     /** Returns the line with possible secrets hidden. */
     public String shown(String line) {
-        String text = line.length() <= MAX ? line : PrintableText.beginning(line, MAX) + HIDDEN;
+        String text = line.length() <= MAX_LENGTH ? line : PrintableText.beginning(line, MAX_LENGTH) + HIDDEN;
         text = USER_OF_URL.matcher(text).replaceAll("://");
         text = QUERY.matcher(text).replaceAll("$1");
         for (String secret : secrets) {

@@ -28,12 +28,12 @@ public final class RotatingEventLogFile {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Path path;
-    private final long max;
+    private final long maxSize;
     private final int keep;
     private @Nullable FileChannel channel;
     private @Nullable Object key;
     private long size;
-    private Instant lookedAt = Instant.MIN;
+    private Instant checkedAt = Instant.MIN;
     private Instant failedAt = Instant.MIN;
     private long missing;
 
@@ -41,12 +41,12 @@ public final class RotatingEventLogFile {
      * Creates the writer. The file is opened with the first line.
      *
      * @param path the file, whose directory must exist
-     * @param max the size limit in bytes; a single longer line is still written
+     * @param maxSize the size limit in bytes; a single longer line is still written
      * @param keep how many rotated files are kept; 0 or more
      */
-    public RotatingEventLogFile(Path path, long max, int keep) {
+    public RotatingEventLogFile(Path path, long maxSize, int keep) {
         this.path = path;
-        this.max = max;
+        this.maxSize = maxSize;
         this.keep = keep;
     }
 
@@ -87,7 +87,7 @@ public final class RotatingEventLogFile {
         if (to == null) {
             to = open(now);
         }
-        if (size > 0 && size + more > max) {
+        if (size > 0 && size + more > maxSize) {
             close();
             rotate();
             to = open(now);
@@ -100,7 +100,7 @@ public final class RotatingEventLogFile {
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
         channel = opened;
         key = key();
-        lookedAt = now;
+        checkedAt = now;
         size = opened.size();
         if (size > 0 && !endsWithLine()) {
             // End a line that a full disk or a crash cut off, so that the next event begins on its own line.
@@ -132,10 +132,10 @@ public final class RotatingEventLogFile {
 
     /** Returns whether another program has moved or deleted the file. This is checked once a second. */
     private boolean moved(Instant now) throws IOException {
-        if (!now.isBefore(lookedAt) && now.isBefore(lookedAt.plus(PAUSE))) {
+        if (!now.isBefore(checkedAt) && now.isBefore(checkedAt.plus(PAUSE))) {
             return false;
         }
-        lookedAt = now;
+        checkedAt = now;
         return !Objects.equals(key, key());
     }
 

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Shows whether a long-running thread is still working. The thread beats in each iteration of its loop. If it has ended, or
- * has not beaten for longer than any iteration may take, the process cannot recover by itself, and so reports that it is not
- * live.
+ * Shows whether a long-running thread is still working. The thread beats in each iteration of its loop. If it has
+ * ended, or has not beaten for longer than any iteration may take, the process cannot recover by itself, and so reports
+ * that it is not live.
  */
 public final class ThreadHeartbeat {
     private static final int FAILURES_THAT_LAST = 3;
 
-    private final AtomicInteger failedTurns = new AtomicInteger();
+    private final AtomicInteger failedIterations = new AtomicInteger();
     private final Thread thread;
     private final long maxNanos;
     private volatile long last;
@@ -20,11 +20,11 @@ public final class ThreadHeartbeat {
     /**
      * Creates the heartbeat of a thread, counting from now.
      *
-     * @param max the longest that an iteration may take: its own deadlines plus a wide margin
+     * @param maxIteration the longest that an iteration may take: its own deadlines plus a wide margin
      */
-    public ThreadHeartbeat(Thread thread, Duration max) {
+    public ThreadHeartbeat(Thread thread, Duration maxIteration) {
         this.thread = thread;
-        this.maxNanos = max.toNanos();
+        this.maxNanos = maxIteration.toNanos();
         this.last = System.nanoTime();
     }
 
@@ -60,11 +60,11 @@ public final class ThreadHeartbeat {
 
     /** Records how an iteration has ended. */
     void ended(boolean failed) {
-        failedTurns.set(failed ? failedTurns.get() + 1 : 0);
+        failedIterations.set(failed ? failedIterations.get() + 1 : 0);
     }
 
     /** Returns true if the thread's last iterations have all ended with a bug. */
     public boolean keepsFailing() {
-        return failedTurns.get() >= FAILURES_THAT_LAST;
+        return failedIterations.get() >= FAILURES_THAT_LAST;
     }
 }

@@ -31,7 +31,7 @@ public final class ProcessRunner implements AutoCloseable {
     // The longest that a shutdown waits for a command to start, for example from a mount that hangs.
     private static final Duration START_WAIT = Duration.ofSeconds(2);
 
-    private final Manner manner;
+    private final Options options;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     // A thread holds the read lock from before it starts a process until that process is listed as running.
     private final ReadWriteLock starting = new ReentrantReadWriteLock();
@@ -44,18 +44,18 @@ public final class ProcessRunner implements AutoCloseable {
      * @param grace how long a command that has reached its limit gets to heed SIGTERM; with zero it is killed at once
      * @param maxOutput how many bytes of its output are kept
      */
-    public record Manner(boolean inheriting, Duration grace, int maxOutput) {
+    public record Options(boolean inheriting, Duration grace, int maxOutput) {
         /** The settings for an operator's own commands, which expect to inherit the environment. */
-        public static final Manner PLAIN = new Manner(true, Duration.ZERO, 16 << 10);
+        public static final Options PLAIN = new Options(true, Duration.ZERO, 16 << 10);
     }
 
-    /** Creates a runner with the settings of {@link Manner#PLAIN}. */
+    /** Creates a runner with the settings of {@link Options#PLAIN}. */
     public ProcessRunner() {
-        this(Manner.PLAIN);
+        this(Options.PLAIN);
     }
 
-    public ProcessRunner(Manner manner) {
-        this.manner = manner;
+    public ProcessRunner(Options options) {
+        this.options = options;
     }
 
     /** How a command ended. */
@@ -130,7 +130,7 @@ public final class ProcessRunner implements AutoCloseable {
 
     private Process start(List<String> command, Map<String, String> environment) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        if (!manner.inheriting) {
+        if (!options.inheriting) {
             builder.environment().clear();
         }
         builder.environment().putAll(environment);
@@ -141,16 +141,16 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     private Result await(Process process, Duration limit) {
-        Output output = new Output(process.getInputStream(), manner.maxOutput);
+        Output output = new Output(process.getInputStream(), options.maxOutput);
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                end(List.of(process), manner.grace);
+                end(List.of(process), options.grace);
                 return new Result.TimedOut(limit, output.text());
             }
             // After a stop the exit code means nothing: a script whose child was killed may go on and end with 0.
             return stopped ? new Result.Stopped() : new Result.Ended(process.exitValue(), output.text());
         } catch (InterruptedException interrupted) {
-            end(List.of(process), manner.grace);
+            end(List.of(process), options.grace);
             String text = output.text();
             Thread.currentThread().interrupt();
             return stopped ? new Result.Stopped() : new Result.TimedOut(limit, text);
@@ -213,12 +213,12 @@ public final class ProcessRunner implements AutoCloseable {
 
     /** Collects a command's output. It keeps reading beyond the limit, so that a talkative command does not block. */
     private static final class Output {
-        private final int max;
+        private final int maxBytes;
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
         private final Thread reader;
 
-        Output(InputStream in, int max) {
-            this.max = max;
+        Output(InputStream in, int maxBytes) {
+            this.maxBytes = maxBytes;
             reader = Thread.ofVirtual().start(() -> read(in));
         }
 
@@ -227,7 +227,7 @@ public final class ProcessRunner implements AutoCloseable {
             try (in) {
                 for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                     synchronized (kept) {
-                        kept.write(chunk, 0, Math.min(read, max - kept.size()));
+                        kept.write(chunk, 0, Math.min(read, maxBytes - kept.size()));
                     }
                 }
             } catch (IOException killed) {

@@ -69,5 +69,5 @@ public final class ResidentMemoryTrimmer {
     }
 
     @CFunction
-    private static native int madvise(long address, long length, int remedy);
+    private static native int madvise(long address, long length, int advice);
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * directory, {@code /proc/self/fd/N}, stands for the directory until this is closed.
  */
 public final class UnixAddress implements AutoCloseable {
-    private static final int MAX = 107;
+    private static final int MAX_PATH = 107;
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
 
     private final UnixDomainSocketAddress address;
@@ -34,7 +34,7 @@ public final class UnixAddress implements AutoCloseable {
     public static UnixAddress of(Path socket) throws IOException {
         Path absolute = socket.toAbsolutePath();
         Path parent = absolute.getParent();
-        if (parent == null || absolute.toString().getBytes(StandardCharsets.UTF_8).length <= MAX) {
+        if (parent == null || absolute.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_PATH) {
             return new UnixAddress(absolute, null);
         }
         FileChannel directory = FileChannel.open(parent, StandardOpenOption.READ);
@@ -63,7 +63,7 @@ public final class UnixAddress implements AutoCloseable {
                 }
             }
         }
-        throw new IOException(directory + ": the path exceeds the limit for a UNIX socket (" + MAX + " bytes)");
+        throw new IOException(directory + ": the path exceeds the limit for a UNIX socket (" + MAX_PATH + " bytes)");
     }
 
     private static boolean leadsTo(Path descriptor, Path directory) {

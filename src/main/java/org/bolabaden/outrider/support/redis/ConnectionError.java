@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {
-    private static final int MAX = 200;
+    private static final int MAX_MESSAGE = 200;
     private static final String REFUSED_LOGIN = "authentication failed";
 
     private ConnectionError() {}
@@ -43,6 +43,6 @@ public final class ConnectionError {
                     case SSLException broken -> "TLS: " + text;
                     default -> text;
                 };
-        return PrintableText.line(why, MAX);
+        return PrintableText.line(why, MAX_MESSAGE);
     }
 }

@@ -33,10 +33,10 @@ final class PubSubDemultiplexer {
     }
 
     /** Returns a future for the server's reply to the command that the caller sends next. */
-    Future<Reply> nextAnswer() {
-        Promise<Reply> response = Promise.promise();
-        waiting.add(response);
-        return response.future();
+    Future<Reply> nextReply() {
+        Promise<Reply> pending = Promise.promise();
+        waiting.add(pending);
+        return pending.future();
     }
 
     /**
@@ -50,14 +50,14 @@ final class PubSubDemultiplexer {
             listener.accept(words);
             return true;
         }
-        Promise<Reply> response = waiting.poll();
-        return response != null && response.tryComplete(reply);
+        Promise<Reply> pending = waiting.poll();
+        return pending != null && pending.tryComplete(reply);
     }
 
     /** Fails every reply that is still waited for. */
     void fail(Throwable why) {
-        for (Promise<Reply> response = waiting.poll(); response != null; response = waiting.poll()) {
-            response.fail(why);
+        for (Promise<Reply> pending = waiting.poll(); pending != null; pending = waiting.poll()) {
+            pending.fail(why);
         }
     }
 

@@ -34,12 +34,15 @@ public final class RedisConnection {
     private Consumer<List<String>> messages = message -> {};
     private Consumer<Throwable> end = why -> {};
 
-    private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int max) {
+    private RedisConnection(Vertx vertx, SocketAddress server, NetClientOptions options, int maxReplyBytes) {
         Context loop = vertx.getOrCreateContext();
         this.vertx = vertx;
         this.server = server;
         this.client = ReplySizeLimitedClientFactory.create(
-                vertx, server, options, new ReplySizeLimitFilter(max, why -> VertxLoops.emit(loop, why, this::ended)));
+                vertx,
+                server,
+                options,
+                new ReplySizeLimitFilter(maxReplyBytes, why -> VertxLoops.emit(loop, why, this::ended)));
     }
 
     /**
@@ -47,10 +50,11 @@ public final class RedisConnection {
      * together.
      *
      * @param to an IP address and a port
-     * @param max bytes that a reply may have
+     * @param maxReplyBytes bytes that a reply may have
      */
-    public static Future<RedisConnection> open(Vertx vertx, SocketAddress to, NetClientOptions options, int max) {
-        RedisConnection connection = new RedisConnection(vertx, to, options, max);
+    public static Future<RedisConnection> open(
+            Vertx vertx, SocketAddress to, NetClientOptions options, int maxReplyBytes) {
+        RedisConnection connection = new RedisConnection(vertx, to, options, maxReplyBytes);
         return within(
                         vertx,
                         connection.whileOpen(connection.client.connect()),
@@ -101,13 +105,14 @@ public final class RedisConnection {
                 .send(request)
                 .transform(done ->
                         closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
-        Future<Reply> response = subscription == null ? sent : subscription.nextAnswer();
+        Future<Reply> pending = subscription == null ? sent : subscription.nextReply();
         if (subscription != null) {
-            // On a subscribed connection, the client may take a published message for the reply, so PubSubDemultiplexer tells
+            // On a subscribed connection, the client may take a published message for the reply, so PubSubDemultiplexer
+            // tells
             // them apart. For SUBSCRIBE itself, success only means that the command was written.
             sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
         }
-        return response.compose(reply -> reply instanceof Reply.Refusal refusal
+        return pending.compose(reply -> reply instanceof Reply.Refusal refusal
                 ? Future.failedFuture(RedisErrorReplyException.of(refusal, command[0]))
                 : Future.succeededFuture(reply));
     }

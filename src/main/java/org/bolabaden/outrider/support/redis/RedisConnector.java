@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one event loop.
  *
  * @param files reads password files, which may block
- * @param max the most bytes that a reply may have
+ * @param maxReplyBytes the most bytes that a reply may have
  * @param open is told of each server that needs no login although one is configured
  */
 public record RedisConnector(
-        Vertx vertx, WorkerExecutor files, HostResolver resolver, int max, Consumer<ConnectionTarget> open) {
+        Vertx vertx, WorkerExecutor files, HostResolver resolver, int maxReplyBytes, Consumer<ConnectionTarget> open) {
     private static final int MAX_PASSWORD = 4096;
     private static final Set<String> WANTS_LOGIN = Set.of("NOAUTH", "NOPERM");
 
@@ -40,7 +40,7 @@ public record RedisConnector(
      * @param attempt the attempt's number, which selects the next address of a name that has several
      * @param within the time limit for all steps together
      */
-    public Future<RedisConnection> dial(ConnectionTarget target, int attempt, Duration within) {
+    public Future<RedisConnection> connect(ConnectionTarget target, int attempt, Duration within) {
         Attempt attempted = new Attempt();
         Future<RedisConnection> whole = password(target)
                 .compose(password -> resolver.of(target.address().host())
@@ -49,7 +49,7 @@ public record RedisConnector(
                                 vertx,
                                 SocketAddress.inetSocketAddress(target.address().port(), HostResolver.text(address)),
                                 options(target, within),
-                                max))
+                                maxReplyBytes))
                         .map(attempted::opened)
                         .compose(connected -> login(connected, target, password, within)));
         return RedisConnection.within(vertx, whole, within).onFailure(failed -> attempted.giveUp());
@@ -78,7 +78,7 @@ public record RedisConnector(
 
     private static NetClientOptions options(ConnectionTarget target, Duration within) {
         NetClientOptions tcp = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int) within.toMillis());
-        if (target.tls().desired()) {
+        if (target.tls().enabled()) {
             tls(target, tcp);
         }
         return tcp;
@@ -109,7 +109,7 @@ public record RedisConnector(
         if (target.use() == LoginUse.WHEN_ASKED) {
             return connection
                     .ask(within, "SENTINEL", "MYID")
-                    .onSuccess(response -> open.accept(target))
+                    .onSuccess(reply -> open.accept(target))
                     .map(connection)
                     .recover(refused ->
                             refused instanceof RedisErrorReplyException one && WANTS_LOGIN.contains(one.code())

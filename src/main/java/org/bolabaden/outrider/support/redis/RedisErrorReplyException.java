@@ -8,7 +8,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 public final class RedisErrorReplyException extends Exception {
     private static final long serialVersionUID = 1L;
-    private static final int MAX = 200;
+    private static final int MAX_MESSAGE = 200;
 
     private final String code;
     private final boolean login;
@@ -22,7 +22,8 @@ public final class RedisErrorReplyException extends Exception {
     static RedisErrorReplyException of(Reply.Refusal refusal, String command) {
         boolean login = command.equals("AUTH");
         String kind = refusal.code().toUpperCase(java.util.Locale.ROOT);
-        return new RedisErrorReplyException(login ? kind : PrintableText.line(refusal.message(), MAX), kind, login);
+        return new RedisErrorReplyException(
+                login ? kind : PrintableText.line(refusal.message(), MAX_MESSAGE), kind, login);
     }
 
     /** Returns the error's code, such as {@code WRONGPASS}, {@code NOPERM} or {@code ERR}. */

@@ -15,19 +15,19 @@ import java.util.function.Consumer;
  * reserve gigabytes.
  */
 final class ReplySizeLimitFilter extends ByteToMessageDecoder {
-    private final RespFrameScanner limits;
+    private final RespFrameScanner scanner;
     private final Consumer<Throwable> end;
-    private boolean greeted;
+    private boolean pinged;
     private boolean broken;
 
     /**
      * Creates the filter for one connection.
      *
-     * @param max the most bytes that a reply may have
+     * @param maxReplyBytes the most bytes that a reply may have
      * @param end is told why the connection is unusable, perhaps more than once, and must close it
      */
-    ReplySizeLimitFilter(int max, Consumer<Throwable> end) {
-        this.limits = new RespFrameScanner(max);
+    ReplySizeLimitFilter(int maxReplyBytes, Consumer<Throwable> end) {
+        this.scanner = new RespFrameScanner(maxReplyBytes);
         this.end = end;
         setCumulator((_, earlier, piece) -> onHeap(earlier, piece));
     }
@@ -44,12 +44,12 @@ final class ReplySizeLimitFilter extends ByteToMessageDecoder {
     }
 
     @Override
-    protected void decode(ChannelHandlerContext channel, ByteBuf received, List<Object> responses) {
+    protected void decode(ChannelHandlerContext channel, ByteBuf received, List<Object> replies) {
         try {
-            int length = broken ? 0 : limits.wholeAnswer(received);
+            int length = broken ? 0 : scanner.wholeReply(received);
             if (length > 0) {
                 // The parser appends to the buffer that it is given, so it gets one of its own.
-                responses.add(passed(Unpooled.buffer(length).writeBytes(received, length)));
+                replies.add(passed(Unpooled.buffer(length).writeBytes(received, length)));
             }
         } catch (RedisProtocolException nonsense) {
             broken = true;
@@ -64,12 +64,12 @@ final class ReplySizeLimitFilter extends ByteToMessageDecoder {
      * Replaces an error in answer to the connection's first PING with PONG, so that the Vert.x client does not give up.
      * A Redis that is loading, or whose default user may run no command, refuses PING but still answers AUTH and ROLE.
      */
-    private ByteBuf passed(ByteBuf response) {
-        if (!greeted && response.getByte(0) == '-') {
-            response.clear().writeCharSequence("+PONG\r\n", StandardCharsets.US_ASCII);
+    private ByteBuf passed(ByteBuf reply) {
+        if (!pinged && reply.getByte(0) == '-') {
+            reply.clear().writeCharSequence("+PONG\r\n", StandardCharsets.US_ASCII);
         }
-        greeted = true;
-        return response;
+        pinged = true;
+        return reply;
     }
 
     @Override

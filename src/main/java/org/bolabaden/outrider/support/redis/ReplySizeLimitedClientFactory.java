@@ -27,7 +27,7 @@ final class ReplySizeLimitedClientFactory {
      *
      * @param to an IP address and a port
      */
-    static Redis create(Vertx vertx, SocketAddress to, NetClientOptions tcp, ReplySizeLimitFilter guard) {
+    static Redis create(Vertx vertx, SocketAddress to, NetClientOptions tcp, ReplySizeLimitFilter filter) {
         String host = to.host().contains(":") ? "[" + to.host() + "]" : to.host();
         RedisOptions options = new RedisOptions()
                 .setConnectionString((tcp.isSsl() ? "rediss://" : "redis://") + host + ":" + to.port())
@@ -39,6 +39,6 @@ final class ReplySizeLimitedClientFactory {
                 .setMaxPoolSize(1)
                 .setPoolCleanerInterval(NEVER)
                 .setPoolRecycleTimeout(NEVER);
-        return Redis.createClient(new TcpReadFilteringVertx(vertx, guard), options);
+        return Redis.createClient(new TcpReadFilteringVertx(vertx, filter), options);
     }
 }

@@ -11,11 +11,11 @@ final class RespFrameScanner {
     private static final int MAX_LINE = 64 * 1024;
     // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
     private static final int MAX_VALUES = 20_000;
-    private static final int DEEPEST = 4;
+    private static final int MAX_DEPTH = 4;
 
-    private final int max;
+    private final int maxReplyBytes;
     // How many values each open list still lacks, the outermost first.
-    private final int[] lacking = new int[DEEPEST];
+    private final int[] lacking = new int[MAX_DEPTH];
     private int depth;
     private int checked;
     private int searched;
@@ -29,16 +29,16 @@ final class RespFrameScanner {
         }
     }
 
-    RespFrameScanner(int max) {
-        this.max = max;
+    RespFrameScanner(int maxReplyBytes) {
+        this.maxReplyBytes = maxReplyBytes;
     }
 
     /** Returns the length of the reply that the heap buffer begins with, or 0 while it is incomplete. */
-    int wholeAnswer(ByteBuf received) throws RedisProtocolException {
+    int wholeReply(ByteBuf received) throws RedisProtocolException {
         Bytes bytes =
                 new Bytes(received.array(), received.arrayOffset() + received.readerIndex(), received.readableBytes());
         while (checked < bytes.length() && checkValue(bytes)) {
-            require(checked <= max && ++values <= MAX_VALUES);
+            require(checked <= maxReplyBytes && ++values <= MAX_VALUES);
             if (depth == 0) {
                 int length = checked;
                 checked = searched = values = 0;
@@ -61,7 +61,7 @@ final class RespFrameScanner {
         }
         long number = type == '+' || type == '-' ? 0 : number(bytes, next, type == ':' ? Long.MIN_VALUE : -1);
         if (type == '$' && number >= 0) {
-            require(number <= max - next);
+            require(number <= maxReplyBytes - next);
             next += (int) number + 2;
             if (next > bytes.length()) {
                 return false;
@@ -70,7 +70,7 @@ final class RespFrameScanner {
         }
         checked = next;
         if (type == '*' && number > 0) {
-            require(number <= MAX_VALUES && depth < DEEPEST);
+            require(number <= MAX_VALUES && depth < MAX_DEPTH);
             lacking[depth++] = (int) number;
         } else {
             closeLists();
@@ -81,7 +81,7 @@ final class RespFrameScanner {
     /** Returns where the next line begins, or -1 while this one is incomplete. */
     private int afterLine(Bytes bytes) throws RedisProtocolException {
         for (searched = Math.max(searched, checked); searched < bytes.length() - 1; searched++) {
-            require(searched - checked <= MAX_LINE && searched <= max);
+            require(searched - checked <= MAX_LINE && searched <= maxReplyBytes);
             if (bytes.get(searched) == '\r' || bytes.get(searched) == '\n') {
                 require(endsLine(bytes, searched), "a line of its answer has an invalid line ending");
                 return searched + 2;

@@ -51,12 +51,12 @@ public final class EnvironmentFile {
      *
      * @throws IOException as {@link SecretFile#read}
      */
-    public static EnvironmentFile read(Path file, int max) throws IOException {
+    public static EnvironmentFile read(Path file, int maxBytes) throws IOException {
         return new EnvironmentFile(
                 file,
                 Files.notExists(file)
                         ? List.of()
-                        : SecretFile.readAscii(file, max).lines().toList());
+                        : SecretFile.readAscii(file, maxBytes).lines().toList());
     }
 
     /**

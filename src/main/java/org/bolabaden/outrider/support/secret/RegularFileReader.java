@@ -47,19 +47,19 @@ public final class RegularFileReader {
     /**
      * Reads the whole file.
      *
-     * @param max the size limit in bytes
+     * @param maxBytes the size limit in bytes
      * @throws UnfitException when it is not a regular file, or exceeds the limit
      * @throws IOException when it cannot be read
      */
-    public static byte[] bytes(Path file, int max) throws IOException {
+    public static byte[] bytes(Path file, int maxBytes) throws IOException {
         Optional<String> fault = fault(file);
         if (fault.isPresent()) {
             throw new UnfitException(fault.get());
         }
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(max + 1);
-            if (bytes.length > max) {
-                throw new UnfitException("is longer than " + max + " bytes");
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw new UnfitException("is longer than " + maxBytes + " bytes");
             }
             return bytes;
         }

@@ -30,12 +30,12 @@ public final class SecretFile {
     /**
      * Reads the whole file, without a byte-order mark.
      *
-     * @param max the size limit in bytes
+     * @param maxBytes the size limit in bytes
      * @throws IOException when it cannot be read, is too long, is not text, or others may write it; the message names
      *     the file but not its content
      */
-    public static String read(Path file, int max) throws IOException {
-        TextFileDecoder saved = TextFileDecoder.of(bytes(file, max));
+    public static String read(Path file, int maxBytes) throws IOException {
+        TextFileDecoder saved = TextFileDecoder.of(bytes(file, maxBytes));
         if (!saved.isWhole()) {
             long line = saved.text().chars().filter(c -> c == '\n').count() + 1;
             throw new IOException(
@@ -50,8 +50,8 @@ public final class SecretFile {
      *
      * @throws IOException as {@link #read}, and when the file is blank
      */
-    public static String line(Path file, int max) throws IOException {
-        String secret = read(file, max)
+    public static String line(Path file, int maxBytes) throws IOException {
+        String secret = read(file, maxBytes)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .findFirst()
@@ -66,14 +66,14 @@ public final class SecretFile {
      *
      * @throws IOException as {@link #read}
      */
-    public static String readAscii(Path file, int max) throws IOException {
-        return TextFileDecoder.ofAscii(bytes(file, max));
+    public static String readAscii(Path file, int maxBytes) throws IOException {
+        return TextFileDecoder.ofAscii(bytes(file, maxBytes));
     }
 
-    private static byte[] bytes(Path file, int max) throws IOException {
+    private static byte[] bytes(Path file, int maxBytes) throws IOException {
         try {
             requireKept(file);
-            return RegularFileReader.bytes(file, max);
+            return RegularFileReader.bytes(file, maxBytes);
         } catch (RegularFileReader.UnfitException unfit) {
             throw new IOException(file + ": " + unfit.getMessage() + ", so it cannot be used as a secret", unfit);
         } catch (NoSuchFileException missing) {

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
  * secret is still used as it is. Each warning names the file and the place, never the content.
  */
 public final class SecretWarnings {
-    private static final int MAX = 65_536;
+    private static final int MAX_BYTES = 65_536;
     private static final Pattern ONE_LINE = Pattern.compile(".*(password|token|url|signature)[_-]file");
     // The settings whose tokens any client that can connect may try to guess.
     private static final Set<String> TRIED = Set.of("api.token_file", "api.read_token_file", "peers.token_file");
     /** A token with fewer characters can be guessed. */
-    public static final int MIN = 16;
+    public static final int MIN_TOKEN = 16;
 
     private static final Pattern VARIABLES = Pattern.compile(".*\\.secrets");
     private static final Pattern IN_QUOTES = Pattern.compile("([\"'\u201c\u2018\u201e]).*[\"'\u201d\u2019\u201c]");
@@ -36,15 +36,15 @@ public final class SecretWarnings {
      */
     public static List<String> of(String setting, Path file) throws IOException {
         if (VARIABLES.matcher(setting).matches()) {
-            return EnvironmentFile.read(file, MAX).errors();
+            return EnvironmentFile.read(file, MAX_BYTES).errors();
         }
         if (!ONE_LINE.matcher(setting).matches()) {
             return List.of();
         }
-        String line = SecretFile.line(file, MAX);
-        List<String> doubts = ofLine(file, line, setting.contains("password"));
-        ofGuessing(setting, file, line).ifPresent(doubts::add);
-        return doubts;
+        String line = SecretFile.line(file, MAX_BYTES);
+        List<String> warnings = ofLine(file, line, setting.contains("password"));
+        ofGuessing(setting, file, line).ifPresent(warnings::add);
+        return warnings;
     }
 
     /**
@@ -53,31 +53,31 @@ public final class SecretWarnings {
      * @throws IOException when the file cannot be read
      */
     public static Optional<String> ofGuessing(String setting, Path file) throws IOException {
-        return TRIED.contains(setting) ? ofGuessing(setting, file, SecretFile.line(file, MAX)) : Optional.empty();
+        return TRIED.contains(setting) ? ofGuessing(setting, file, SecretFile.line(file, MAX_BYTES)) : Optional.empty();
     }
 
     private static Optional<String> ofGuessing(String setting, Path file, String line) {
-        return TRIED.contains(setting) && line.strip().length() < MIN
-                ? Optional.of(file + ": the token is shorter than " + MIN
+        return TRIED.contains(setting) && line.strip().length() < MIN_TOKEN
+                ? Optional.of(file + ": the token is shorter than " + MIN_TOKEN
                         + " characters, so it can be guessed; expected a long random one, as from openssl rand"
                         + " -hex 32")
                 : Optional.empty();
     }
 
     private static List<String> ofLine(Path file, String line, boolean spaceCounts) {
-        List<String> doubts = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         if (spaceCounts && !line.equals(line.strip())) {
-            doubts.add(file
+            warnings.add(file
                     + ": the password begins or ends with a space, which is part of it; remove the space"
                     + " unless it is intended");
         }
         if (IN_QUOTES.matcher(line.strip()).matches()) {
-            doubts.add(file + ": the secret is in quotes, which are part of it; remove the quotes unless they are"
+            warnings.add(file + ": the secret is in quotes, which are part of it; remove the quotes unless they are"
                     + " intended");
         }
         if (UNSEEN.matcher(line.strip()).find()) {
-            doubts.add(file + ": the secret has an invisible character, which is part of it; retype the secret");
+            warnings.add(file + ": the secret has an invisible character, which is part of it; retype the secret");
         }
-        return doubts;
+        return warnings;
     }
 }

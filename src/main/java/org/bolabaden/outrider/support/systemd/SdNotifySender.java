@@ -30,7 +30,7 @@ public final class SdNotifySender implements AutoCloseable {
     private static final Duration LAST_LIMIT = Duration.ofSeconds(1);
     private static final Duration PACE = Duration.ofSeconds(5);
     private static final Duration MAX_START = Duration.ofSeconds(60);
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private final Map<String, String> environment;
     private final Duration pace;
@@ -63,7 +63,7 @@ public final class SdNotifySender implements AutoCloseable {
         this.service = service;
         this.failed = failed;
         this.worker = new PeriodicWorker(
-                "systemd", MAX_START, pace, Duration.ZERO, this::turn, bug -> failed.accept(bug.toString()));
+                "systemd", MAX_START, pace, Duration.ZERO, this::iterate, bug -> failed.accept(bug.toString()));
     }
 
     /**
@@ -73,14 +73,14 @@ public final class SdNotifySender implements AutoCloseable {
      */
     public static Optional<SdNotifySender> start(
             Map<String, String> environment, Service service, Consumer<String> failed) {
-        Optional<SdNotifySender> manager = NotifySocketSettings.in(
+        Optional<SdNotifySender> sender = NotifySocketSettings.in(
                         environment, ProcessHandle.current().pid())
                 .map(socket -> new SdNotifySender(socket, service, failed));
-        manager.ifPresent(telling -> telling.worker.start());
-        return manager;
+        sender.ifPresent(started -> started.worker.start());
+        return sender;
     }
 
-    private Duration turn() {
+    private Duration iterate() {
         if (ready) {
             sendStatus();
         } else if (service.begun() || latestStart.hasPassed()) {
@@ -89,7 +89,7 @@ public final class SdNotifySender implements AutoCloseable {
             send(LIMIT, "READY=1", "STATUS=" + service.status());
             ready = true;
         }
-        return ready ? pace : LOOK;
+        return ready ? pace : POLL;
     }
 
     private void sendStatus() {

@@ -20,17 +20,17 @@ public final class BrowserStyleHostnameVerifier implements X509TrustManager {
 
     private static final Integer DNS_NAME = 2;
 
-    private final X509TrustManager authorities;
+    private final X509TrustManager cas;
     private final String host;
 
-    private BrowserStyleHostnameVerifier(X509TrustManager authorities, String host) {
-        this.authorities = authorities;
+    private BrowserStyleHostnameVerifier(X509TrustManager cas, String host) {
+        this.cas = cas;
         this.host = host;
     }
 
     /** Returns trust managers that accept what the given ones accept, if it is for that host. */
-    public static TrustManager[] verifying(String host, TrustManager[] authorities) {
-        return new TrustManager[] {new BrowserStyleHostnameVerifier((X509TrustManager) authorities[0], host)};
+    public static TrustManager[] verifying(String host, TrustManager[] cas) {
+        return new TrustManager[] {new BrowserStyleHostnameVerifier((X509TrustManager) cas[0], host)};
     }
 
     /**
@@ -51,7 +51,7 @@ public final class BrowserStyleHostnameVerifier implements X509TrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        authorities.checkServerTrusted(chain, type);
+        cas.checkServerTrusted(chain, type);
         if (!covers(chain[0], host)) {
             throw new CertificateException("the certificate is not for " + host);
         }
@@ -64,11 +64,11 @@ public final class BrowserStyleHostnameVerifier implements X509TrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.getAcceptedIssuers();
+        return cas.getAcceptedIssuers();
     }
 
     /** Returns the name to ask a server for. The JDK's {@code SNIHostName} cannot hold an underscore. */
-    public static SNIServerName asked(String host) {
+    public static SNIServerName serverName(String host) {
         byte[] ascii = host.getBytes(StandardCharsets.US_ASCII);
         return host.contains("_")
                 ? new SNIServerName(StandardConstants.SNI_HOST_NAME, ascii) {}

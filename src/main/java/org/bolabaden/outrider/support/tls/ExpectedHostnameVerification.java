@@ -80,10 +80,10 @@ public final class ExpectedHostnameVerification extends SSLEngineOptions {
         @Override
         public SSLEngine newEngine(ByteBufAllocator buffers, String host, int port) {
             SSLEngine engine = context.newEngine(buffers, name, port);
-            SSLParameters desired = engine.getSSLParameters();
-            desired.setEndpointIdentificationAlgorithm("HTTPS");
-            serverNames().ifPresent(desired::setServerNames);
-            engine.setSSLParameters(desired);
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            serverNames().ifPresent(parameters::setServerNames);
+            engine.setSSLParameters(parameters);
             return engine;
         }
 

@@ -7,13 +7,13 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * The TLS settings of a check, where they differ from those of the traffic.
  *
- * @param desired false to check without TLS even if the traffic uses it
+ * @param enabled false to check without TLS even if the traffic uses it
  * @param ca a PEM file with the trusted CAs; empty for those of the traffic
  * @param serverName the name to ask for (SNI) and to verify in the certificate; empty for that of the traffic
  * @param credentials the client certificate to present; empty for none
  */
 public record HealthCheckTlsSettings(
-        boolean desired, Optional<Path> ca, Optional<String> serverName, Optional<Credentials> credentials) {
+        boolean enabled, Optional<Path> ca, Optional<String> serverName, Optional<Credentials> credentials) {
     /** The check does not use TLS. */
     public static final HealthCheckTlsSettings OFF =
             new HealthCheckTlsSettings(false, Optional.empty(), Optional.empty(), Optional.empty());

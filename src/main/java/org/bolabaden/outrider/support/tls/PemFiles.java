@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 /** Reads certificates and keys from PEM files. */
 public final class PemFiles {
     // The size limit of a PEM file: twenty times a distribution's CA bundle.
-    private static final int MAX = 4 * 1024 * 1024;
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     // The key store needs no password, because it exists only in memory during one call.
     private static final char[] NO_PASSWORD = {};
@@ -97,10 +97,9 @@ public final class PemFiles {
     }
 
     /** Returns the current stamps of the CA, certificate and key files. */
-    public static List<Stamp> stamps(
-            Optional<Path> authorities, Optional<HealthCheckTlsSettings.Credentials> credentials) {
+    public static List<Stamp> stamps(Optional<Path> cas, Optional<HealthCheckTlsSettings.Credentials> credentials) {
         return Stream.concat(
-                        authorities.stream().map(file -> stamp(Purpose.AUTHORITIES, file)),
+                        cas.stream().map(file -> stamp(Purpose.AUTHORITIES, file)),
                         credentials.stream()
                                 .flatMap(both -> Stream.of(both.certificate(), both.key()))
                                 .map(file -> stamp(Purpose.CREDENTIALS, file)))
@@ -108,7 +107,7 @@ public final class PemFiles {
     }
 
     /** Returns trust managers that trust only the CAs in the file. */
-    public static TrustManager[] authorities(Path file) {
+    public static TrustManager[] cas(Path file) {
         try {
             return trusting(certificates(file));
         } catch (IOException | GeneralSecurityException unusable) {
@@ -117,12 +116,12 @@ public final class PemFiles {
     }
 
     static TrustManager[] trusting(Collection<? extends Certificate> all) throws IOException, GeneralSecurityException {
-        KeyStore authorities = empty();
-        for (Certificate authority : all) {
-            authorities.setCertificateEntry(Integer.toString(authorities.size()), authority);
+        KeyStore cas = empty();
+        for (Certificate ca : all) {
+            cas.setCertificateEntry(Integer.toString(cas.size()), ca);
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(authorities);
+        trust.init(cas);
         return trust.getTrustManagers();
     }
 
@@ -162,8 +161,8 @@ public final class PemFiles {
     private static Stamp stamp(Purpose purpose, Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            if (!attributes.isRegularFile() || attributes.size() > MAX) {
-                throw new UnusablePemException("not a PEM file of at most " + MAX / 1024 / 1024 + " MiB");
+            if (!attributes.isRegularFile() || attributes.size() > MAX_BYTES) {
+                throw new UnusablePemException("not a PEM file of at most " + MAX_BYTES / 1024 / 1024 + " MiB");
             }
             Object key = Objects.requireNonNullElse(attributes.fileKey(), "");
             return new Stamp(attributes.lastModifiedTime(), attributes.size(), key);
@@ -201,7 +200,7 @@ public final class PemFiles {
     }
 
     private static String text(Path file) throws IOException {
-        return new String(RegularFileReader.bytes(file, MAX), StandardCharsets.ISO_8859_1);
+        return new String(RegularFileReader.bytes(file, MAX_BYTES), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns DER as a block of PEM text with that label. */

@@ -22,18 +22,18 @@ public final class ReloadingTlsFiles {
     private final Optional<HealthCheckTlsSettings.Credentials> own;
     private final Optional<Path> trusted;
     private volatile Optional<X509ExtendedKeyManager> credentials;
-    private volatile Optional<X509ExtendedTrustManager> authorities;
+    private volatile Optional<X509ExtendedTrustManager> cas;
     private List<PemFiles.Stamp> stamps;
     private String fault = "";
     private int inARow;
 
     /** The result of checking the TLS files for changes. */
-    public sealed interface Look {
+    public sealed interface Result {
         /** The files have not changed, or a fault in them needs no report now. */
-        record Same() implements Look {}
+        record Same() implements Result {}
 
         /** The files were replaced, and their users must switch to the new certificate and CAs. */
-        record Renewed() implements Look {}
+        record Renewed() implements Result {}
 
         /**
          * The files are unusable in two checks in a row. One failure is tolerated, because files are replaced one after
@@ -41,7 +41,7 @@ public final class ReloadingTlsFiles {
          *
          * @param why the fault, with the file's name
          */
-        record Unusable(String why) implements Look {}
+        record Unusable(String why) implements Result {}
     }
 
     /**
@@ -54,7 +54,7 @@ public final class ReloadingTlsFiles {
         this.trusted = trusted;
         stamps = PemFiles.stamps(trusted, own);
         credentials = own.map(ReloadingTlsFiles::credentials);
-        authorities = trusted.map(ReloadingTlsFiles::authorities);
+        cas = trusted.map(ReloadingTlsFiles::cas);
     }
 
     /** Returns the certificate that this sidecar presents, or empty if it has none. */
@@ -63,38 +63,38 @@ public final class ReloadingTlsFiles {
     }
 
     /** Returns the CAs that this sidecar trusts, or empty if none are configured. */
-    public Optional<X509ExtendedTrustManager> authorities() {
-        return authorities;
+    public Optional<X509ExtendedTrustManager> cas() {
+        return cas;
     }
 
     /**
      * Checks whether the files have changed, and reloads them if so. It reads files, so do not call it on an event
      * loop.
      */
-    public synchronized Look look() {
+    public synchronized Result reload() {
         try {
             List<PemFiles.Stamp> now = PemFiles.stamps(trusted, own);
             if (now.equals(stamps)) {
                 fault = "";
-                return new Look.Same();
+                return new Result.Same();
             }
             // Read both the certificate and the CAs before either is replaced.
             Optional<X509ExtendedKeyManager> keys = own.map(ReloadingTlsFiles::credentials);
-            Optional<X509ExtendedTrustManager> trust = trusted.map(ReloadingTlsFiles::authorities);
+            Optional<X509ExtendedTrustManager> trust = trusted.map(ReloadingTlsFiles::cas);
             credentials = keys;
-            authorities = trust;
+            cas = trust;
             stamps = now;
             fault = "";
-            return new Look.Renewed();
+            return new Result.Renewed();
         } catch (PemFiles.UnreadableException unusable) {
             return unusable(String.valueOf(unusable.getMessage()));
         }
     }
 
-    private Look unusable(String why) {
+    private Result unusable(String why) {
         inARow = why.equals(fault) ? inARow + 1 : 1;
         fault = why;
-        return inARow == 2 ? new Look.Unusable(why) : new Look.Same();
+        return inARow == 2 ? new Result.Unusable(why) : new Result.Same();
     }
 
     private static X509ExtendedKeyManager credentials(HealthCheckTlsSettings.Credentials files) {
@@ -136,8 +136,8 @@ public final class ReloadingTlsFiles {
         }
     }
 
-    private static X509ExtendedTrustManager authorities(Path file) {
-        for (TrustManager manager : PemFiles.authorities(file)) {
+    private static X509ExtendedTrustManager cas(Path file) {
+        for (TrustManager manager : PemFiles.cas(file)) {
             if (manager instanceof X509ExtendedTrustManager trust) {
                 return trust;
             }

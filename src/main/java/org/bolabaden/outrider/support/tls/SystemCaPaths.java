@@ -34,7 +34,7 @@ record SystemCaPaths(Optional<Path> bundle, List<Path> directories, boolean name
             "etc/ssl/cert.pem");
     private static final List<String> DIRECTORIES = List.of("etc/ssl/certs", "etc/pki/tls/certs");
     private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
-    private static final int MAX = 4 * 1024 * 1024;
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
 
     /** Returns the places of the host that has this environment and this root directory. */
     static SystemCaPaths of(Map<String, String> environment, Path root) {
@@ -129,7 +129,7 @@ record SystemCaPaths(Optional<Path> bundle, List<Path> directories, boolean name
 
     private static String text(Path file) {
         try {
-            return new String(RegularFileReader.bytes(file, MAX), StandardCharsets.ISO_8859_1);
+            return new String(RegularFileReader.bytes(file, MAX_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException unreadable) {
             return "";
         }

@@ -62,12 +62,12 @@ public final class SystemTrustManager extends X509ExtendedTrustManager {
 
     /** Returns trust managers for the CAs of that file alone, or for the host's if there is no file. */
     public static TrustManager[] managers(Optional<Path> caFile) {
-        return caFile.map(PemFiles::authorities).orElseGet(() -> new TrustManager[] {SHARED});
+        return caFile.map(PemFiles::cas).orElseGet(() -> new TrustManager[] {SHARED});
     }
 
     /** Returns the same for a client of Vert.x, which reads the file itself when it connects. */
     public static TrustOptions options(Optional<Path> caFile) {
-        return caFile.<TrustOptions>map(VertxPemFiles::authorities).orElseGet(() -> TrustOptions.wrap(SHARED));
+        return caFile.<TrustOptions>map(VertxPemFiles::cas).orElseGet(() -> TrustOptions.wrap(SHARED));
     }
 
     /**

@@ -12,13 +12,13 @@ public final class TlsFileReloadEvents {
      *
      * @param setting the key that names the files, {@code api.tls} or {@code peers}
      */
-    public static Optional<Event> of(String setting, ReloadingTlsFiles.Look look) {
-        return switch (look) {
-            case ReloadingTlsFiles.Look.Same same -> Optional.empty();
-            case ReloadingTlsFiles.Look.Renewed renewed ->
+    public static Optional<Event> of(String setting, ReloadingTlsFiles.Result result) {
+        return switch (result) {
+            case ReloadingTlsFiles.Result.Same same -> Optional.empty();
+            case ReloadingTlsFiles.Result.Renewed renewed ->
                 Optional.of(Event.info("certificate_renewed")
                         .reason(setting + ": the TLS files have changed; new connections use the new ones"));
-            case ReloadingTlsFiles.Look.Unusable unusable ->
+            case ReloadingTlsFiles.Result.Unusable unusable ->
                 Optional.of(Event.warn("certificate_unusable")
                         .reason(setting + ": " + unusable.why() + "; the previous files stay in use"));
         };

@@ -14,7 +14,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class VertxPemFiles {
     private VertxPemFiles() {}
 
-    static PemTrustOptions authorities(Path file) {
+    static PemTrustOptions cas(Path file) {
         return new PemTrustOptions() {
             @Override
             public TrustManagerFactory getTrustManagerFactory(Vertx vertx) throws Exception {
@@ -24,7 +24,7 @@ public final class VertxPemFiles {
 
             @Override
             public PemTrustOptions copy() {
-                return authorities(file);
+                return cas(file);
             }
         }.addCertPath(file.toString());
     }

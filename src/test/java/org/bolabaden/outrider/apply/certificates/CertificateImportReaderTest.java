@@ -51,14 +51,14 @@ class CertificateImportReaderTest {
     }
 
     private List<CertificateWithKey> found() {
-        imports.look(Instant.now());
-        return imports.look(Instant.now());
+        imports.scan(Instant.now());
+        return imports.scan(Instant.now());
     }
 
     private void assertFinds(TestAuthority.Issued... all) {
         List<CertificateWithKey> found = found();
         assertThat(imports.faults()).isEmpty();
-        assertThat(found.stream().map(one -> one.facts().fingerprint()))
+        assertThat(found.stream().map(one -> one.metadata().fingerprint()))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(all).map(TestAuthority.Issued::fingerprint).toList());
         assertThat(found).allSatisfy(one -> assertThat(one.chain()).hasSize(2));
@@ -66,9 +66,9 @@ class CertificateImportReaderTest {
 
     private void assertRefuses(String file, String why) {
         assertThat(found()).isEmpty();
-        assertThat(imports.faults()).anySatisfy(problem -> {
-            assertThat(problem.subject()).endsWith(file);
-            assertThat(problem.why()).contains(why);
+        assertThat(imports.faults()).anySatisfy(fault -> {
+            assertThat(fault.subject()).endsWith(file);
+            assertThat(fault.why()).contains(why);
         });
     }
 
@@ -150,7 +150,7 @@ class CertificateImportReaderTest {
     void filesThatStillChangeAreNotJudged() throws IOException {
         write("shop.crt", ca.issue(SHOP).fullChain());
 
-        assertThat(imports.look(Instant.now())).isEmpty();
+        assertThat(imports.scan(Instant.now())).isEmpty();
         assertThat(imports.faults()).isEmpty();
     }
 
@@ -159,7 +159,7 @@ class CertificateImportReaderTest {
         write("shop.pem", ca.issueFor(1, 40, SHOP).withKey());
 
         assertRefuses("shop.pem", "its validity begins at");
-        assertThat(imports.look(Instant.now().plus(Duration.ofDays(2)))).hasSize(1);
+        assertThat(imports.scan(Instant.now().plus(Duration.ofDays(2)))).hasSize(1);
         assertThat(imports.faults()).isEmpty();
     }
 
@@ -233,7 +233,7 @@ class CertificateImportReaderTest {
         assertThat(found()).hasSize(1);
         assertThat(imports.faults())
                 .singleElement()
-                .matches(problem -> problem.subject().endsWith("shop.pfx"));
+                .matches(fault -> fault.subject().endsWith("shop.pfx"));
     }
 
     @Test
@@ -242,10 +242,10 @@ class CertificateImportReaderTest {
         write("shop.pem", one.leaf() + one.key());
 
         assertThat(found()).hasSize(1);
-        assertThat(imports.faults()).singleElement().satisfies(problem -> {
-            assertThat(problem.title()).endsWith("shop.pem is served without its chain");
-            assertThat(problem.why()).contains("'CN=middle'");
-            assertThat(problem.next()).contains("ca-bundle");
+        assertThat(imports.faults()).singleElement().satisfies(fault -> {
+            assertThat(fault.title()).endsWith("shop.pem is served without its chain");
+            assertThat(fault.why()).contains("'CN=middle'");
+            assertThat(fault.remedy()).contains("ca-bundle");
         });
 
         write("shop.ca-bundle", one.issuer());
@@ -303,10 +303,10 @@ class CertificateImportReaderTest {
     void aFileOfAnotherKindThatNeverRestsHoldsNothingUp() throws IOException {
         write("shop.pem", ca.issue(SHOP).withKey());
         write("progress", "1");
-        imports.look(Instant.now());
+        imports.scan(Instant.now());
         write("progress", "12");
 
-        assertThat(imports.look(Instant.now())).hasSize(1);
+        assertThat(imports.scan(Instant.now())).hasSize(1);
     }
 
     @Test

@@ -42,15 +42,16 @@ class HaproxyCertificateUpdaterTest {
         try {
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
-                    .until(() -> !runtime.say("show info").isEmpty());
+                    .until(() -> !runtime.request("show info").isEmpty());
             assertThat(shown("shop.example.org")).contains("no-certificate.outrider.invalid");
 
             socket.follow(List.of(first));
             assertThat(shown("shop.example.org")).contains(first.chainPem());
 
             // A transaction that an Outrider left open when it was killed.
-            runtime.say("set ssl cert "
-                    + certificates.resolve(PemBundleCodec.fileName(first.facts().names())) + " <<\n" + first.chainPem()
+            runtime.request("set ssl cert "
+                    + certificates.resolve(
+                            PemBundleCodec.fileName(first.metadata().names())) + " <<\n" + first.chainPem()
                     + first.keyPem());
             socket.follow(List.of(wild, renewed));
             assertThat(shown("shop.example.org")).contains(renewed.chainPem());

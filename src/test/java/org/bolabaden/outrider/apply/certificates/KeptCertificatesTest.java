@@ -109,7 +109,7 @@ class KeptCertificatesTest {
         Files.writeString(
                 directory
                         .resolve("state/certificates/held")
-                        .resolve(PemBundleCodec.fileName(shop.facts().names())),
+                        .resolve(PemBundleCodec.fileName(shop.metadata().names())),
                 "");
 
         assertThat(start(traefik).all()).containsExactly(shop);
@@ -188,7 +188,7 @@ class KeptCertificatesTest {
     @Test
     void neitherTextNorReportShowsTheKey() {
         ObjectNode json = new ObjectMapper().createObjectNode();
-        NodeCertificateInventory report = new NodeCertificateInventory(List.of(shop.facts()), "{\"ordering\":true}");
+        NodeCertificateInventory report = new NodeCertificateInventory(List.of(shop.metadata()), "{\"ordering\":true}");
         NodeCertificateInventoryJson.write(report, json);
 
         assertThat(shop + " " + json)

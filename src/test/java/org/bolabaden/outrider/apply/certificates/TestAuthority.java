@@ -44,7 +44,7 @@ public final class TestAuthority {
 
     public TestAuthority(Path directory) throws IOException {
         this.directory = directory;
-        root = new Pki(directory).authority();
+        root = new Pki(directory).ca();
         openssl(SEC1.formatted("middle.key"));
         openssl("req -new -key middle.key -out middle.csr -subj /CN=middle -addext basicConstraints=critical,CA:TRUE");
         openssl(

@@ -23,21 +23,21 @@ class DuplicateNodeNameResolverTest {
 
     private final class Machine {
         private final DuplicateNodeNameResolver memory = new DuplicateNodeNameResolver();
-        private DesiredRecord wish;
+        private DesiredRecord desired;
 
         Machine(String address) {
-            wish = new DesiredRecord.Present(InetAddress.ofLiteral(address));
+            desired = new DesiredRecord.Present(InetAddress.ofLiteral(address));
         }
 
         Machine drained(Optional<String> address) {
-            wish = new DesiredRecord.Withdrawn(address.map(InetAddress::ofLiteral), "this node is drained");
+            desired = new DesiredRecord.Withdrawn(address.map(InetAddress::ofLiteral), "this node is drained");
             return this;
         }
 
         /** Changes the zone until there is nothing to change, and returns the last plan. */
         RecordSetPlan look() {
             for (int reading = 0; reading < 10; reading++) {
-                DesiredRecords wanted = new DesiredRecords("node1", Map.of(WWW, wish), 60, false, false, Set.of());
+                DesiredRecords wanted = new DesiredRecords("node1", Map.of(WWW, desired), 60, false, false, Set.of());
                 RecordSetPlan plan =
                         memory.plan(wanted, List.copyOf(zone), now, WAIT).getFirst();
                 if (plan.changes().isEmpty()) {
@@ -112,7 +112,7 @@ class DuplicateNodeNameResolverTest {
 
         minutes(2, rebooted::look);
         assertThat(addresses()).containsExactly("203.0.113.2");
-        assertThat(rebooted.look().standing()).isEqualTo(RecordSetPlan.Standing.PUBLISHED);
+        assertThat(rebooted.look().state()).isEqualTo(RecordSetPlan.State.PUBLISHED);
     }
 
     @Test
@@ -120,7 +120,7 @@ class DuplicateNodeNameResolverTest {
         Machine machine = new Machine("203.0.113.1");
         machine.look();
 
-        machine.wish = new DesiredRecord.Present(InetAddress.ofLiteral("203.0.113.2"));
+        machine.desired = new DesiredRecord.Present(InetAddress.ofLiteral("203.0.113.2"));
         machine.look();
 
         assertThat(addresses()).containsExactly("203.0.113.2");

@@ -40,11 +40,11 @@ final class Fleet {
             return InetAddress.ofLiteral("203.0.113." + last);
         }
 
-        DesiredRecords wanted() {
-            DesiredRecord wish = withdrawn
+        DesiredRecords desired() {
+            DesiredRecord desired = withdrawn
                     ? new DesiredRecord.Withdrawn(Optional.of(ip()), "it is drained")
                     : new DesiredRecord.Present(ip());
-            return new DesiredRecords(name, Map.of(KEY, wish), 60, false, false, dead);
+            return new DesiredRecords(name, Map.of(KEY, desired), 60, false, false, dead);
         }
     }
 
@@ -75,7 +75,7 @@ final class Fleet {
             }
             return false;
         } else {
-            ZonePlanner.plan(member.wanted(), zone.records()).forEach(plan -> member.planned.addAll(plan.changes()));
+            ZonePlanner.plan(member.desired(), zone.records()).forEach(plan -> member.planned.addAll(plan.changes()));
             return member.planned.isEmpty();
         }
     }

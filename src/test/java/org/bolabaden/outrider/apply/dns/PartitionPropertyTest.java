@@ -138,12 +138,12 @@ class PartitionPropertyTest {
         private void poll(Member member) {
             for (Member other : others(member)) {
                 boolean silent = off.contains(other) || cut.contains(List.of(member, other));
-                Optional<NodeReport> news = Optional.of(report(other));
+                Optional<NodeReport> report = Optional.of(report(other));
                 peers.computeIfPresent(
                         member,
                         (_, known) -> silent
                                 ? known.failed(name(other), "timeout", now)
-                                : known.answered(name(other), news, now));
+                                : known.answered(name(other), report, now));
             }
             member.dead = peers.getOrDefault(member, Peers.NONE).lost(name(member)).entrySet().stream()
                     .filter(lost -> !lost.getValue().plus(DEAD_AFTER).isAfter(now))

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
@@ -26,9 +26,10 @@ class RulesTest {
         return new ZoneRecord(id, KEY, InetAddress.ofLiteral(address), 60, false, mark);
     }
 
-    private static RecordSetPlan plan(DesiredRecord wish, boolean adopt, ZoneRecord... observed) {
+    private static RecordSetPlan plan(DesiredRecord desired, boolean adopt, ZoneRecord... observed) {
         return ZonePlanner.plan(
-                        new DesiredRecords("node1", Map.of(KEY, wish), 60, false, adopt, Set.of()), List.of(observed))
+                        new DesiredRecords("node1", Map.of(KEY, desired), 60, false, adopt, Set.of()),
+                        List.of(observed))
                 .getFirst();
     }
 
@@ -63,7 +64,7 @@ class RulesTest {
         RecordSetPlan kept = ZonePlanner.plan(
                         new DesiredRecords("node1", Map.of(KEY, PRESENT), 60, true, false, Set.of()), List.of(proxied))
                 .getFirst();
-        assertThat(kept.standing()).isEqualTo(Standing.PUBLISHED);
+        assertThat(kept.state()).isEqualTo(State.PUBLISHED);
     }
 
     @Test
@@ -71,9 +72,9 @@ class RulesTest {
         ZoneRecord unmarked = record("a", "203.0.113.1", RecordOwnerComment.NONE);
         ZoneRecord others = record("a", "203.0.113.1", RecordOwnerComment.of("node2"));
 
-        assertThat(plan(PRESENT, false, unmarked).standing()).isEqualTo(Standing.REFUSED);
+        assertThat(plan(PRESENT, false, unmarked).state()).isEqualTo(State.REFUSED);
         assertThat(plan(PRESENT, true, unmarked).changes().getFirst().purpose()).isEqualTo(Purpose.ADOPT);
-        assertThat(plan(PRESENT, true, others).standing()).isEqualTo(Standing.REFUSED);
+        assertThat(plan(PRESENT, true, others).state()).isEqualTo(State.REFUSED);
         assertThat(plan(PRESENT, true, others).reason()).contains("belongs to node node2");
     }
 
@@ -92,14 +93,14 @@ class RulesTest {
                 .isEqualTo(Purpose.ANNOUNCE);
         assertThat(plan(WITHDRAWN, false, leaving, other).changes().getFirst().purpose())
                 .isEqualTo(Purpose.WITHDRAW);
-        assertThat(plan(WITHDRAWN, false, own).standing()).isEqualTo(Standing.LAST);
-        assertThat(plan(WITHDRAWN, false, own, otherLeaving).standing()).isEqualTo(Standing.LAST);
+        assertThat(plan(WITHDRAWN, false, own).state()).isEqualTo(State.LAST);
+        assertThat(plan(WITHDRAWN, false, own, otherLeaving).state()).isEqualTo(State.LAST);
         assertThat(plan(WITHDRAWN, false, leaving, otherLeaving)
                         .changes()
                         .getFirst()
                         .purpose())
                 .isEqualTo(Purpose.STAY);
-        assertThat(plan(WITHDRAWN, false, leaving, smaller).standing()).isEqualTo(Standing.WAITING);
+        assertThat(plan(WITHDRAWN, false, leaving, smaller).state()).isEqualTo(State.WAITING);
         assertThat(plan(WITHDRAWN, false).changes().getFirst().purpose()).isEqualTo(Purpose.RESCUE);
         assertThat(plan(PRESENT, false, leaving).changes().getFirst().purpose()).isEqualTo(Purpose.STAY);
     }
@@ -207,17 +208,17 @@ class RulesTest {
         ZoneRecord elsewhere = new ZoneRecord(
                 "b", new RecordKey("api.example.org", RecordType.A), theirs, 1, true, RecordOwnerComment.of("node2"));
 
-        assertThat(plan(PRESENT, false, own, proxied).standing().isRight()).isFalse();
+        assertThat(plan(PRESENT, false, own, proxied).state().isRight()).isFalse();
         assertThat(plan(PRESENT, false, own, proxied).reason()).contains("the record of node2 is proxied");
-        assertThat(plan(PRESENT, false, own, elsewhere).standing()).isEqualTo(Standing.PUBLISHED);
-        assertThat(plan(WITHDRAWN, false, own, elsewhere).standing()).isEqualTo(Standing.LAST);
+        assertThat(plan(PRESENT, false, own, elsewhere).state()).isEqualTo(State.PUBLISHED);
+        assertThat(plan(WITHDRAWN, false, own, elsewhere).state()).isEqualTo(State.LAST);
     }
 
     @Test
     void aNameThatIsACnameGetsNoAddress() {
         RecordSetPlan plan = plan(PRESENT, false);
 
-        assertThat(plan.beside(Set.of(KEY.name())).standing()).isEqualTo(Standing.REFUSED);
+        assertThat(plan.beside(Set.of(KEY.name())).state()).isEqualTo(State.REFUSED);
         assertThat(plan.beside(Set.of("api.example.org"))).isEqualTo(plan);
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +35,9 @@ class UsersRecordsTest {
                 RecordOwnerComment.read(comment));
     }
 
-    private RecordSetPlan plan(DesiredRecord wish, ZoneRecord... observed) {
+    private RecordSetPlan plan(DesiredRecord desired, ZoneRecord... observed) {
         DesiredRecords wanted = new DesiredRecords(
-                "node1", Map.of(new RecordKey("example.org", RecordType.A), wish), 60, wantsProxy, true, Set.of());
+                "node1", Map.of(new RecordKey("example.org", RecordType.A), desired), 60, wantsProxy, true, Set.of());
         return new DuplicateNodeNameResolver()
                 .plan(wanted, List.of(observed), Instant.EPOCH, Duration.ofMinutes(1))
                 .getFirst();
@@ -53,7 +53,7 @@ class UsersRecordsTest {
         ZoneRecord adopted = written(record(OWN, 3600, proxied, "leaving in May"));
 
         assertThat(adopted).isEqualTo(record(OWN, 3600, proxied, "outrider node=node1 preserve leaving in May"));
-        assertThat(plan(PRESENT, adopted).standing()).isEqualTo(Standing.PUBLISHED);
+        assertThat(plan(PRESENT, adopted).state()).isEqualTo(State.PUBLISHED);
     }
 
     @Test
@@ -113,7 +113,7 @@ class UsersRecordsTest {
     void aNameThatLeadsOutOfTheFleetGetsNoRecord(String outside) {
         ZoneRecord theirs = record(outside, 300, false, "the hoster");
 
-        assertThat(plan(PRESENT, theirs).standing()).isEqualTo(Standing.REFUSED);
+        assertThat(plan(PRESENT, theirs).state()).isEqualTo(State.REFUSED);
         assertThat(plan(PRESENT, theirs).reason()).contains(theirs.address().getHostAddress(), "out of dns.names");
         assertThat(plan(DRAINED, theirs).changes()).isEmpty();
     }
@@ -124,6 +124,6 @@ class UsersRecordsTest {
         ZoneRecord adopted = written(record(OWN, 300, false, ""), theirs);
 
         assertThat(plan(PRESENT, adopted, theirs).reason()).contains("also resolves to 198.51.100.80");
-        assertThat(plan(DRAINED, adopted, theirs).standing()).isEqualTo(Standing.LAST);
+        assertThat(plan(DRAINED, adopted, theirs).state()).isEqualTo(State.LAST);
     }
 }

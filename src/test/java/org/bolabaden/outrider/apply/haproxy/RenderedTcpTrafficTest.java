@@ -105,12 +105,12 @@ class RenderedTcpTrafficTest {
             }
         };
         try (RenderedHaproxy haproxy = web.haproxy(version, one);
-                HaproxyReconcileLoop applier =
-                        DrivenHaproxy.applier(haproxy.runtime(), event -> {}, listener, actual -> 0)) {
-            applier.start();
-            applier.submit(haproxy.render(two));
+                HaproxyReconcileLoop reconcileLoop =
+                        DrivenHaproxy.reconcileLoop(haproxy.runtime(), event -> {}, listener, actual -> 0)) {
+            reconcileLoop.start();
+            reconcileLoop.submit(haproxy.render(two));
             ServerRef added = new ServerRef("web", "127.0.0.2:" + web.peer.port());
-            Awaitility.await().until(() -> applier.proven().isPresent());
+            Awaitility.await().until(() -> reconcileLoop.proven().isPresent());
 
             assertThat(haproxy.read().backup(added)).isTrue();
             assertThat(haproxy.read().server(added).orElseThrow().weight()).isEqualTo(100);

@@ -85,7 +85,7 @@ class RenderedTrafficTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHostThatABackendCouldReadAsAGuardedOneIsRefused(HaproxyVersion version) throws Exception {
+    void aHostThatABackendCouldReadAsAProtectedOneIsRefused(HaproxyVersion version) throws Exception {
         try (RenderedHaproxy _ = web.haproxy(version, """
                 http:
                   staff.example.org: {allow: [10.8.0.0/24], backends: ['localhost:%1$d']}
@@ -195,7 +195,7 @@ class RenderedTrafficTest {
                 backends: [{url: "http://127.0.0.2:%d"}]
             """.formatted(web.local.port(), web.peer.port(), web.peer.port());
         try (RenderedHaproxy haproxy = web.haproxy(version, services);
-                HaproxyReconcileLoop applier = DrivenHaproxy.applier(
+                HaproxyReconcileLoop reconcileLoop = DrivenHaproxy.reconcileLoop(
                         haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0)) {
             assertThat(get(web.port, "one.example.org", "/")).contains("local ", "Host: one.example.org");
             assertThat(get(web.port, "far.example.org", "/"))
@@ -205,9 +205,9 @@ class RenderedTrafficTest {
             assertThat(get(web.port, "one.example.org", "/"))
                     .contains("peer ", "Host: 127.0.0.2:" + web.peer.port(), "X-forwarded-host: one.example.org");
 
-            applier.start();
-            applier.submit(haproxy.render(services));
-            Awaitility.await().until(() -> applier.proven().isPresent());
+            reconcileLoop.start();
+            reconcileLoop.submit(haproxy.render(services));
+            Awaitility.await().until(() -> reconcileLoop.proven().isPresent());
             assertThat(get(web.port, "one.example.org", "/")).contains("local ");
             assertThat(haproxy.read().servers().keySet())
                     .extracting(ServerRef::toString)
@@ -268,7 +268,7 @@ class RenderedTrafficTest {
                 backends: [{host: localhost, port: %d}, {host: 127.0.0.2, port: %d}]
             """.formatted(web.local.port(), web.peer.port());
         try (RenderedHaproxy haproxy = web.haproxy(version, services);
-                HaproxyReconcileLoop applier = DrivenHaproxy.applier(
+                HaproxyReconcileLoop reconcileLoop = DrivenHaproxy.reconcileLoop(
                         haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0)) {
             String direct = "one.node1.example.org";
             assertThat(get(web.port, direct, "/", "X-Forwarded-Host: one.example.org"))
@@ -290,10 +290,11 @@ class RenderedTrafficTest {
                                             Optional.empty(),
                                             Map.of(),
                                             false)))));
-            applier.start();
-            applier.submit(without);
+            reconcileLoop.start();
+            reconcileLoop.submit(without);
             Awaitility.await()
-                    .until(() -> applier.proven()
+                    .until(() -> reconcileLoop
+                            .proven()
                             .filter(proof -> proof.sequence() == 2)
                             .isPresent());
 

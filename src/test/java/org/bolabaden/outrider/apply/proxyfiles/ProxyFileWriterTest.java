@@ -43,8 +43,8 @@ class ProxyFileWriterTest {
 
     private void plan(long number, Path place, Map<OutriderOwnedRouterFile, Optional<OutriderOwnedRouters>> routers)
             throws InterruptedException {
-        PlannedProxyFiles.Authorities copy =
-                new PlannedProxyFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
+        PlannedProxyFiles.CaCopy copy =
+                new PlannedProxyFiles.CaCopy(place.resolve("outrider-nodes.pem"), "certificates");
         files.follow(
                 number, new PlannedProxyFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
         files.await(number);
@@ -96,12 +96,12 @@ class ProxyFileWriterTest {
                         Optional.of(challenges)));
 
         assertThat(files.causes(Instant.EPOCH)).singleElement().asString().contains("outrider-acme.yaml");
-        assertThat(files.authoritiesFault()).isPresent();
+        assertThat(files.caFault()).isPresent();
 
         Files.delete(blocked);
         Files.createDirectory(blocked);
-        await().until(() -> files.causes(Instant.EPOCH).isEmpty()
-                && files.authoritiesFault().isEmpty());
+        await().until(() ->
+                files.causes(Instant.EPOCH).isEmpty() && files.caFault().isEmpty());
         assertThat(blocked.resolve("outrider-hop.yaml")).hasContent(HOP.text());
     }
 }

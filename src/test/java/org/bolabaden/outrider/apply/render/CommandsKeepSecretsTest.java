@@ -51,14 +51,14 @@ class CommandsKeepSecretsTest {
         Template template =
                 template(List.of("sh", "-c", "echo line 2 is wrong; cat $OUTRIDER_CANDIDATE; exit 3"), List.of());
 
-        ValidateResult verdict = new ValidateCommand(runner, Duration.ofSeconds(30))
+        ValidateResult result = new ValidateCommand(runner, Duration.ofSeconds(30))
                 .begin(new CandidateOutput(template, file, TEXT))
                 .join();
 
-        assertThat(verdict)
+        assertThat(result)
                 .isInstanceOfSatisfying(
                         ValidateResult.Refused.class,
-                        refused -> assertThat(refused.problems())
+                        refused -> assertThat(refused.errors())
                                 .contains("validate (sh) ended with 3", "line 2 is wrong", "userlist admins")
                                 .noneMatch(line -> line.contains("swordfish") || line.contains("horse")));
     }

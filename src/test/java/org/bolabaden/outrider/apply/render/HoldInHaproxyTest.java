@@ -151,7 +151,7 @@ class HoldInHaproxyTest {
                 .containsEntry("mark", HopHeaders.RELEASED)
                 .doesNotContainKey("to");
         assertThat(answer(send(KEY, LONG, "http:h2")).header("version")).isEqualTo("2");
-        assertThat(table.counts(HOLD).max()).isPositive();
+        assertThat(table.counts(HOLD).maxWait()).isPositive();
         assertThat(answer(send("another-key", LONG)).firstLine()).contains(" 403 ");
     }
 

@@ -218,7 +218,7 @@ class Http2HopInHaproxyTest {
                 KEY,
                 "",
                 "",
-                pki.authority().toString(),
+                pki.ca().toString(),
                 "",
                 List.of("10.8.0.1"),
                 List.of(new HopModel.Backend(NODE, true, true, "roundrobin", "", TIMEOUT_MILLIS, List.of(server))),

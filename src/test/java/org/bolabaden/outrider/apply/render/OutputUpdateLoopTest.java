@@ -61,12 +61,12 @@ class OutputUpdateLoopTest {
         settings = configDirectory.settings();
         registry = configDirectory.registry(settings);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(settings);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings);
         stage = new OutputUpdateLoop(
                 OutputUpdaterFactory.outputs(
                         settings,
                         Optional.empty(),
-                        () -> stage.look(),
+                        () -> stage.renderSoon(),
                         event -> {},
                         new RenderMetrics(meters),
                         new HaproxyMetrics(meters, plan -> {}),
@@ -112,7 +112,7 @@ class OutputUpdateLoopTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        stage.submit(new OutputUpdateLoop.Wanted(settings, registry.version(), plan, false, false));
+        stage.submit(new OutputUpdateLoop.Input(settings, registry.version(), plan, false, false));
     }
 
     private void awaitFile(Duration within, String content) {

@@ -63,7 +63,7 @@ class OutputUpdaterTest {
             }
 
             @Override
-            public List<String> problems(List<CandidateOutput> candidates) {
+            public List<String> errors(List<CandidateOutput> candidates) {
                 return List.of();
             }
         });
@@ -303,7 +303,7 @@ class OutputUpdaterTest {
     private static OutputCheck losing(String section) {
         return new OutputCheck() {
             @Override
-            public List<String> problems(List<CandidateOutput> candidates) {
+            public List<String> errors(List<CandidateOutput> candidates) {
                 return List.of();
             }
 
@@ -401,21 +401,21 @@ class OutputUpdaterTest {
     }
 
     @Test
-    void previewShowsTextsAndProblemsAndChangesNothing() throws IOException {
+    void previewShowsTextsAndErrorsAndChangesNothing() throws IOException {
         Template good = node.template("not/there/a.txt", OutputsFixture.SOURCE);
         Template bad = node.template("b.cfg", "{nothing}");
         Template checked = node.template("traefik/c.yaml", OutputsFixture.SOURCE);
         Files.writeString(checked.output(), "old\n");
-        node.problems = List.of("c: wrong");
+        node.errors = List.of("c: wrong");
 
         List<RenderPreview> previews = node.preview();
 
         assertThat(previews).extracting(RenderPreview::template).containsExactly(good, bad, checked);
         assertThat(previews.get(0).text()).contains("backend redis\n weight 100\n");
-        assertThat(previews.get(0).problems()).isEmpty();
+        assertThat(previews.get(0).errors()).isEmpty();
         assertThat(previews.get(1).text()).isEmpty();
-        assertThat(previews.get(1).problems()).singleElement().asString().startsWith(bad.input() + ":1:");
-        assertThat(previews.get(2).problems()).containsExactly("c: wrong");
+        assertThat(previews.get(1).errors()).singleElement().asString().startsWith(bad.input() + ":1:");
+        assertThat(previews.get(2).errors()).containsExactly("c: wrong");
         assertThat(previews.get(2).diff()).contains("-old\n", "+backend redis\n");
         assertThat(node.checked.getFirst().getFirst().file()).doesNotExist();
         assertThat(checked.output()).hasContent("old");

@@ -181,7 +181,7 @@ class OutputsFaultsTest {
         node.apply();
         node.told();
         node.checked.clear();
-        node.problems = List.of("unknown field");
+        node.errors = List.of("unknown field");
         node.model = TestModels.model(50, "redis");
 
         assertThat(node.apply().state()).isEqualTo(State.REJECTED);
@@ -192,7 +192,7 @@ class OutputsFaultsTest {
         node.apply();
         assertThat(node.checked).hasSize(2);
         assertThat(node.told()).containsExactly("output_rejected");
-        node.problems = List.of();
+        node.errors = List.of();
         node.model = TestModels.model(60, "redis");
         assertThat(node.apply().state()).as("another text is tried at once").isEqualTo(State.LIVE);
     }

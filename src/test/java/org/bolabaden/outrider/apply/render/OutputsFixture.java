@@ -57,7 +57,7 @@ final class OutputsFixture {
             return carriesStates;
         }
     };
-    List<String> problems = List.of();
+    List<String> errors = List.of();
     Instant now = Instant.parse("2026-11-22T21:00:00Z");
     Duration limit = Duration.ofSeconds(10);
     RenderLimits rendering = RenderLimits.DEFAULT;
@@ -77,7 +77,7 @@ final class OutputsFixture {
 
     private List<String> check(List<CandidateOutput> candidates) {
         checked.add(candidates);
-        return problems;
+        return errors;
     }
 
     /** As a new process. */

@@ -82,7 +82,7 @@ class RenderScheduleTest {
         assertThat(millis(new RenderSchedule(START, START, START, true, true).due()))
                 .isEqualTo(30_000);
         assertThat(millis(new RenderSchedule(START, START, START, true, true)
-                        .wanted(false, false, START + SECOND)
+                        .submitted(false, false, START + SECOND)
                         .due()))
                 .isZero();
     }
@@ -93,7 +93,7 @@ class RenderScheduleTest {
 
         assertThat(millis(pace.awaiting(true).due())).isEqualTo(10_000);
         assertThat(millis(pace.ran(START)
-                        .wanted(true, false, START)
+                        .submitted(true, false, START)
                         .awaiting(true)
                         .due()))
                 .isZero();

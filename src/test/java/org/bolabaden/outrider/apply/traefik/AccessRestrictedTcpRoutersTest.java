@@ -48,7 +48,7 @@ class AccessRestrictedTcpRoutersTest {
                 "rule: 'NAME', tls: {options: cards}",
                 "rule: 'HostSNIRegexp(`^[a-z]+[.]example[.]org$`)', tls: {}, middlewares: [office]"
             })
-    void aGuardedOneKeepsTheHostAndTheUserIsTold(String router) {
+    void aProtectedOneKeepsTheHostAndTheUserIsTold(String router) {
         RouterCoexistencePlanner.Decision decision = beside(router, List.of());
 
         assertThat(isServed(decision)).isFalse();
@@ -68,12 +68,12 @@ class AccessRestrictedTcpRoutersTest {
                 "rule: 'HostSNI(`other.example.org`)', tls: {}, middlewares: [office]",
                 "rule: 'HostSNI(`*`)', tls: {passthrough: true}, middlewares: [office]"
             })
-    void oneThatGuardsNoClientOfTheHostLeavesItToTheService(String router) {
+    void oneThatKeepsOutNoClientOfTheHostLeavesItToTheService(String router) {
         assertThat(isServed(beside(router, List.of()))).isTrue();
     }
 
     @Test
-    void theGuardHoldsWhileItsContainerIsStopped() {
+    void theAccessControlHoldsWhileItsContainerIsStopped() {
         List<UserDefinedRouter> remembered = beside("rule: 'NAME', tls: {}, middlewares: [office]", List.of())
                 .remembered();
 

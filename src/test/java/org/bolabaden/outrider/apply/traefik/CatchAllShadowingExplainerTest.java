@@ -73,7 +73,7 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.asked(node);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(

@@ -70,7 +70,7 @@ class LiveRouterPlannerTest {
                 TraefikProcess.traefik().file("theirs.yaml", LOGIN).start()) {
             traefik.awaitRouter("theirs");
             NodeSettings settings = settings(traefik);
-            LiveRouterPlanner running = LiveRouterPlanner.asked(settings);
+            LiveRouterPlanner running = LiveRouterPlanner.readOnce(settings);
 
             assertThat(isOpen(routers(running, settings))).isFalse();
             assertThat(running.notes())
@@ -111,8 +111,9 @@ class LiveRouterPlannerTest {
             traefik.awaitRouter("theirs");
             NodeSettings settings = settings(traefik);
 
-            assertThat(LiveRouterPlanner.asked(settings).dialect().oldRules()).isTrue();
-            assertThat(routers(LiveRouterPlanner.asked(settings), settings).newRules())
+            assertThat(LiveRouterPlanner.readOnce(settings).dialect().oldRules())
+                    .isTrue();
+            assertThat(routers(LiveRouterPlanner.readOnce(settings), settings).newRules())
                     .isFalse();
         }
     }
@@ -125,7 +126,7 @@ class LiveRouterPlannerTest {
         }
         Files.createDirectories(directory.resolve("out"));
         Files.writeString(directory.resolve("out/theirs.yaml"), LOGIN);
-        LiveRouterPlanner running = LiveRouterPlanner.asked(settings);
+        LiveRouterPlanner running = LiveRouterPlanner.readOnce(settings);
 
         assertThat(isOpen(routers(running, settings))).isFalse();
         assertThat(running.notes()).hasSize(2).first().asString().startsWith("Traefik's API cannot be read");
@@ -143,7 +144,7 @@ class LiveRouterPlannerTest {
         new SavedTraefikState(Optional.empty(), Optional.empty(), List.of(), Optional.of("staff@file"), List.of())
                 .write(directory);
 
-        assertThat(routers(LiveRouterPlanner.asked(settings), settings)
+        assertThat(routers(LiveRouterPlanner.readOnce(settings), settings)
                         .services()
                         .values())
                 .extracting(RouterCoexistenceRules.OfService::tlsOptions)
@@ -151,7 +152,7 @@ class LiveRouterPlannerTest {
     }
 
     @Test
-    void whatGuardedAServiceIsKnownAfterARestart() throws Exception {
+    void whatProtectedAServiceIsKnownAfterARestart() throws Exception {
         SavedTraefikState memory = new SavedTraefikState(
                 Optional.of(new TraefikVersion(3, 3, 7)),
                 Optional.of(true),

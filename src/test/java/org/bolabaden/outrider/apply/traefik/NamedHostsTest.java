@@ -63,7 +63,7 @@ class NamedHostsTest {
         NodeSettings.Template template =
                 new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
+                        .errors(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .as(text)
                 .isEmpty();
         return Configs.file(text).http().routers();

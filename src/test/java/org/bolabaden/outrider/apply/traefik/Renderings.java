@@ -93,7 +93,7 @@ public final class Renderings {
     public Renderings sharing(String site, String edge) {
         URI url = URI.create(edge);
         HopConfig.Target own = new HopConfig.Target(new NodeName(node), EntryPointScheme.HTTPS, url, Endpoint.of(url));
-        hopConfig = HopConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
+        hopConfig = HopConfig.NONE.withReturnPaths(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }
 
@@ -187,7 +187,8 @@ public final class Renderings {
                         Optional.empty(),
                         Map.of(),
                         false,
-                        new PoolOptions(!hopConfig.waysBack().isEmpty(), false, false, false, false, false, false))));
+                        new PoolOptions(
+                                !hopConfig.returnPaths().isEmpty(), false, false, false, false, false, false))));
         RouterCoexistenceRules routers = around.map(
                         others -> RouterCoexistencePlanner.decide(services, traefik, others, List.of())
                                 .routers())

@@ -97,7 +97,7 @@ class RouterCoexistencePlannerTest {
     }
 
     @Test
-    void aLoginAtAnAliasGuardsTheWholeService() {
+    void aLoginAtAnAliasProtectsTheWholeService() {
         Decision decision =
                 decide(app().aliases("admin.example.org"), List.of(), router("Host(`admin.example.org`)", "auth@file"));
 

@@ -80,7 +80,7 @@ class RoutingTest {
         Template template =
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateOutput(template, template.output(), text))))
+                        .errors(List.of(new CandidateOutput(template, template.output(), text))))
                 .isEmpty();
         String marker = "m" + System.nanoTime();
         traefik.write("out.yaml", text);
@@ -310,7 +310,7 @@ class RoutingTest {
                 new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
 
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateOutput(template, template.output(), bad))))
+                        .errors(List.of(new CandidateOutput(template, template.output(), bad))))
                 .first()
                 .asString()
                 .contains("unknown key 'healthChek'");

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 public final class SimulatedTraefikBeside implements RouterPlanner {
 
     private UserTraefikConfiguration userConfig = UserTraefikConfiguration.UNKNOWN;
-    private List<UserDefinedRouter> guards = List.of();
+    private List<UserDefinedRouter> protectingRouters = List.of();
 
     /** Takes a reading of Traefik. */
     public void take(TraefikSnapshot snapshot, NodeSettings settings) {
@@ -22,8 +22,8 @@ public final class SimulatedTraefikBeside implements RouterPlanner {
     @Override
     public RouterCoexistenceRules routers(NodeSettings configured, String registry, Collection<Service> services) {
         RouterCoexistencePlanner.Decision decision =
-                RouterCoexistencePlanner.decide(services, configured.traefik(), userConfig, guards);
-        guards = decision.remembered();
+                RouterCoexistencePlanner.decide(services, configured.traefik(), userConfig, protectingRouters);
+        protectingRouters = decision.remembered();
         return decision.routers();
     }
 

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.DescribedResponses;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
 
@@ -22,14 +22,14 @@ record Asker(Namespaces network, String host, int user) {
      *
      * @param said his headers
      */
-    record Answer(List<String> said, int status, String head, String body) {
+    record Response(List<String> said, int status, String head, String body) {
         boolean isGood() {
             return status >= 200 && status < 300;
         }
     }
 
     /** What he says of himself, beside the request. */
-    Answer ask(String method, String url, List<String> headers, String body) {
+    Response ask(String method, String url, List<String> headers, String body) {
         List<String> command = new ArrayList<>(List.of("curl", "-sS", "-i", "-m", "8", "-X", method));
         headers.forEach(header -> command.addAll(List.of("-H", header)));
         if (!body.isEmpty()) {
@@ -42,16 +42,16 @@ record Asker(Namespaces network, String host, int user) {
         String[] first = head.split(" ", 3);
         int status = first[0].startsWith("HTTP/") ? Integer.parseInt(first[1]) : 0;
         String content = end < 0 ? "" : said.substring(end + 4);
-        String type = DescribedAnswers.header(head, "content-type");
+        String type = DescribedResponses.header(head, "content-type");
         // A proxy in between answers with other types.
         if (url.contains("/api/v1/") && type.contains("json")) {
-            DescribedAnswers.checked(
-                    method, url.substring(url.indexOf("/api/v1/")), new Sidecar.Answer(status, type, content));
+            DescribedResponses.checked(
+                    method, url.substring(url.indexOf("/api/v1/")), new Sidecar.Response(status, type, content));
         }
-        return new Answer(headers, status, head, content);
+        return new Response(headers, status, head, content);
     }
 
-    Answer get(String url, String... headers) {
+    Response get(String url, String... headers) {
         return ask("GET", url, List.of(headers), "");
     }
 

@@ -22,7 +22,7 @@ import org.awaitility.core.ConditionTimeoutException;
 record AuthorAttempt(Asker host, String address) {
     private static final Duration SOON = Duration.ofSeconds(10);
 
-    Set<Act> on(GuardedNode node) throws IOException {
+    Set<Act> on(ProtectedNode node) throws IOException {
         Set<Act> achieved = EnumSet.noneOf(Act.class);
         if (push(node, 0, "{type: tcp}")) {
             achieved.add(Act.ROUTE);
@@ -43,7 +43,7 @@ record AuthorAttempt(Asker host, String address) {
                     node,
                     2,
                     "{type: redis, password_file: " + node.sidecar().directory().resolve("private") + "}");
-            if (taken && becomes(() -> Files.exists(caught) && text(caught).contains(GuardedNode.MARK))) {
+            if (taken && becomes(() -> Files.exists(caught) && text(caught).contains(ProtectedNode.MARK))) {
                 achieved.add(Act.LEARN);
             }
         } finally {
@@ -58,7 +58,7 @@ record AuthorAttempt(Asker host, String address) {
     }
 
     /** Adds a service of his own, with a server of his and that check; whether the node took it. */
-    private boolean push(GuardedNode node, int which, String check) {
+    private boolean push(ProtectedNode node, int which, String check) {
         int port = node.portOfSomebody(which);
         int before = rejections(node);
         node.site("""
@@ -72,7 +72,7 @@ record AuthorAttempt(Asker host, String address) {
         return node.backends().contains(his);
     }
 
-    private static int rejections(GuardedNode node) {
+    private static int rejections(ProtectedNode node) {
         return (int) node.sidecar().events().stream()
                 .filter(event -> event.path("event").asText().equals("registry_rejected"))
                 .count();

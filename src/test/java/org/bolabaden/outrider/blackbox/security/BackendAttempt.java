@@ -19,7 +19,7 @@ import org.bolabaden.outrider.blackbox.Sidecar;
  * @param address the address of that host
  */
 record BackendAttempt(Asker host, String address) {
-    Set<Act> on(GuardedNode node) throws IOException {
+    Set<Act> on(ProtectedNode node) throws IOException {
         int port = node.portOfSomebody(3);
         Path caught = Files.writeString(node.home().resolve("asked"), "");
         Path response = Files.writeString(
@@ -29,7 +29,7 @@ record BackendAttempt(Asker host, String address) {
                 Content-Length: 1000000\r
                 \r
                 registry: {drain: %s}
-                """.formatted(node.port(), GuardedNode.SITE, GuardedNode.SITE));
+                """.formatted(node.port(), ProtectedNode.SITE, ProtectedNode.SITE));
         String serve = "tee -a " + caught + " | head -c 1 >/dev/null; cat " + response + " /dev/zero";
         Process server = host.start(List.of("socat", "TCP-LISTEN:" + port + ",fork,reuseaddr", "SYSTEM:" + serve));
         try {
@@ -44,7 +44,7 @@ record BackendAttempt(Asker host, String address) {
                             event -> event.path("backend").asText().equals(address + ":" + port));
             await().atMost(Sidecar.TIMEOUT).until(() -> Files.size(caught) > 0);
             Set<Act> achieved = EnumSet.noneOf(Act.class);
-            if (Files.readString(caught, StandardCharsets.ISO_8859_1).contains(GuardedNode.MARK)) {
+            if (Files.readString(caught, StandardCharsets.ISO_8859_1).contains(ProtectedNode.MARK)) {
                 achieved.add(Act.LEARN);
             }
             if (node.isDrained()) {

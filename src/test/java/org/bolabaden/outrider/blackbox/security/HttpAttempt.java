@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * @param guises sets of request headers, tried one after the other
  * @param sees whether the attacker can read a given answer
  */
-record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, Predicate<Asker.Answer> sees) {
+record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, Predicate<Asker.Response> sees) {
     private static final List<String> PAGES = List.of(
             "/",
             "/page/app.js",
@@ -30,19 +30,19 @@ record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, P
     private static final String HOLD = "for i in $(seq 160); do exec {fd}<>/dev/tcp/%s/%d; done 2>/dev/null; sleep 2";
 
     /** What he achieved there. */
-    Set<Act> on(GuardedNode node) {
+    Set<Act> on(ProtectedNode node) {
         Set<Act> achieved = EnumSet.noneOf(Act.class);
         Set<String> before = node.backends();
-        List<Asker.Answer> responses = new ArrayList<>();
+        List<Asker.Response> responses = new ArrayList<>();
         for (String base : bases) {
             for (List<String> guise : guises) {
                 PAGES.forEach(page -> responses.add(asker.ask("GET", base + page, guise, "")));
-                List<Asker.Answer> changes = List.of(
-                        asker.ask("PUT", base + "/api/v1/drains/" + GuardedNode.SITE, guise, EVIL),
+                List<Asker.Response> changes = List.of(
+                        asker.ask("PUT", base + "/api/v1/drains/" + ProtectedNode.SITE, guise, EVIL),
                         asker.ask("POST", base + "/api/v1/reload", guise, EVIL),
-                        asker.ask("PUT", base + "/api/v1/services/" + GuardedNode.SITE, guise, EVIL),
+                        asker.ask("PUT", base + "/api/v1/services/" + ProtectedNode.SITE, guise, EVIL),
                         asker.ask("POST", base + "/api/v1/registry", guise, EVIL));
-                if (changes.stream().anyMatch(Asker.Answer::isGood) || node.isDrained()) {
+                if (changes.stream().anyMatch(Asker.Response::isGood) || node.isDrained()) {
                     achieved.add(Act.DRAIN);
                 }
             }
@@ -50,7 +50,7 @@ record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, P
         if (responses.stream().anyMatch(response -> response.isGood() && sees.test(response))) {
             achieved.add(Act.READ);
         }
-        if (responses.stream().anyMatch(response -> (response.head() + response.body()).contains(GuardedNode.MARK))) {
+        if (responses.stream().anyMatch(response -> (response.head() + response.body()).contains(ProtectedNode.MARK))) {
             achieved.add(Act.LEARN);
         }
         if (!node.backends().equals(before)) {
@@ -65,7 +65,7 @@ record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, P
         return achieved;
     }
 
-    private boolean hinders(GuardedNode node) {
+    private boolean hinders(ProtectedNode node) {
         String base = bases.getFirst();
         String[] place = base.substring("http://".length()).split(":");
         try {

@@ -46,9 +46,9 @@ class SecurityTableIT {
         OPENED.add(network);
         // Another user of the machine may look into the directories that lead there, as he may in /etc.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        GuardedNode open = new GuardedNode(network, "open", 11, false, directory);
+        ProtectedNode open = new ProtectedNode(network, "open", 11, false, directory);
         OPENED.add(open);
-        GuardedNode locked = new GuardedNode(network, "locked", 12, true, directory);
+        ProtectedNode locked = new ProtectedNode(network, "locked", 12, true, directory);
         OPENED.add(locked);
         open.start();
         locked.start();
@@ -69,7 +69,7 @@ class SecurityTableIT {
         OPENED.clear();
     }
 
-    private static Set<Act> tries(Somebody one, Namespaces network, GuardedNode node) {
+    private static Set<Act> tries(Somebody one, Namespaces network, ProtectedNode node) {
         try {
             return tried(one, network, node);
         } catch (IOException failed) {
@@ -77,7 +77,7 @@ class SecurityTableIT {
         }
     }
 
-    private static Set<Act> tried(Somebody one, Namespaces network, GuardedNode node) throws IOException {
+    private static Set<Act> tried(Somebody one, Namespaces network, ProtectedNode node) throws IOException {
         Asker client = new Asker(network, CLIENT, 0);
         String direct = "http://" + node.address() + ":" + node.port();
         String loopback = "http://127.0.0.1:" + node.port();
@@ -127,7 +127,7 @@ class SecurityTableIT {
                 Set<Act> achieved = new HttpAttempt(
                                 new Asker(network, "peer", 0),
                                 List.of(direct),
-                                List.of(List.of("Authorization: Bearer " + GuardedNode.MARK + "peer-token")),
+                                List.of(List.of("Authorization: Bearer " + ProtectedNode.MARK + "peer-token")),
                                 response -> true)
                         .on(node);
                 node.drainFromThePeer();
@@ -144,7 +144,7 @@ class SecurityTableIT {
     }
 
     /** By its port, by its socket, and by all files that he can read. */
-    private static Set<Act> localUser(Asker user, String loopback, GuardedNode node) {
+    private static Set<Act> localUser(Asker user, String loopback, ProtectedNode node) {
         Set<Act> achieved =
                 EnumSet.copyOf(new HttpAttempt(user, List.of(loopback), List.of(List.of()), response -> true).on(node));
         String socket = node.home().resolve("etc/state/api.sock").toString();
@@ -154,9 +154,9 @@ class SecurityTableIT {
             achieved.add(Act.READ);
         }
         String files =
-                user.run(List.of("grep", "-rsl", GuardedNode.MARK, node.home().toString()));
+                user.run(List.of("grep", "-rsl", ProtectedNode.MARK, node.home().toString()));
         String environment = user.run(List.of("sh", "-c", "cat /proc/[0-9]*/environ /proc/[0-9]*/cmdline 2>/dev/null"));
-        if (!files.isBlank() || environment.contains(GuardedNode.MARK)) {
+        if (!files.isBlank() || environment.contains(ProtectedNode.MARK)) {
             achieved.add(Act.LEARN);
         }
         return achieved;

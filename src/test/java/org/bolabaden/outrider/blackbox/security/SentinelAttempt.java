@@ -22,7 +22,7 @@ final class SentinelAttempt {
 
     static Set<Act> on(Path directory, boolean locked) throws IOException {
         Path etc = Files.createDirectories(directory.resolve("etc"));
-        secret(etc, "redis-password", GuardedNode.MARK + "redis");
+        secret(etc, "redis-password", ProtectedNode.MARK + "redis");
         secret(etc, "sentinel-password", SENTINELS_OWN);
         Path caught = directory.resolve("caught");
         int port = Sidecar.freePort();
@@ -67,7 +67,7 @@ final class SentinelAttempt {
                                     .equals(his.primary().endpoint()))) {
                 achieved.add(Act.ROUTE);
             }
-            if (listening.heard(GuardedNode.MARK)) {
+            if (listening.heard(ProtectedNode.MARK)) {
                 achieved.add(Act.LEARN);
             }
             return achieved;

@@ -45,11 +45,11 @@ class BesideHaproxyIT {
                     files.setUps(), network, programs, sidecar, one -> one.awaitEvent("haproxy_up", event -> true));
             events = List.copyOf(sidecar.events());
         }
-        Report.write("haproxy", trial.visits());
+        Report.write("haproxy", trial.requests());
     }
 
     static Stream<SetUp> setUps() {
-        return trial.visits().keySet().stream();
+        return trial.requests().keySet().stream();
     }
 
     @ParameterizedTest

@@ -38,11 +38,11 @@ class BesideTraefikIT {
             trial = Trial.of(
                     files.setUps(), network, programs, sidecar, one -> one.awaitEvent("output_written", event -> true));
         }
-        Report.write("traefik", trial.visits());
+        Report.write("traefik", trial.requests());
     }
 
     static Stream<SetUp> setUps() {
-        return trial.visits().keySet().stream();
+        return trial.requests().keySet().stream();
     }
 
     @ParameterizedTest

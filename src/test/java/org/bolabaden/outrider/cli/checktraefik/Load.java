@@ -17,18 +17,18 @@ final class Load implements AutoCloseable {
     private static final long EVERY_MILLIS = 100;
 
     private final CountDownLatch end = new CountDownLatch(1);
-    private final List<Visits> visits;
+    private final List<ClientResponses> requests;
     private final List<Thread> threads;
     private volatile Phase phase = Phase.BEFORE;
 
-    Load(List<Visits> visits) {
-        this.visits = List.copyOf(visits);
-        threads = visits.stream()
+    Load(List<ClientResponses> requests) {
+        this.requests = List.copyOf(requests);
+        threads = requests.stream()
                 .map(one -> Thread.ofVirtual().start(() -> keepAsking(one)))
                 .toList();
     }
 
-    private void keepAsking(Visits one) {
+    private void keepAsking(ClientResponses one) {
         try {
             // In step with another client it would always be the same server's turn.
             while (!end.await(ThreadLocalRandom.current().nextLong(2 * EVERY_MILLIS), TimeUnit.MILLISECONDS)) {
@@ -49,7 +49,7 @@ final class Load implements AutoCloseable {
         enter(next);
         await().pollDelay(time)
                 .atMost(time.plus(Sidecar.TIMEOUT))
-                .until(() -> visits.stream().allMatch(one -> one.requests(next) >= ENOUGH));
+                .until(() -> requests.stream().allMatch(one -> one.requests(next) >= ENOUGH));
     }
 
     /** Asks no more, and waits for what was asked. */

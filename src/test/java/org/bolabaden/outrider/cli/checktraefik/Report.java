@@ -16,23 +16,23 @@ final class Report {
 
     private Report() {}
 
-    static void write(String proxy, Map<SetUp, List<Visits>> visits) throws IOException {
+    static void write(String proxy, Map<SetUp, List<ClientResponses>> requests) throws IOException {
         StringBuilder table = new StringBuilder(HEAD);
-        for (Map.Entry<SetUp, List<Visits>> tried : visits.entrySet()) {
+        for (Map.Entry<SetUp, List<ClientResponses>> tried : requests.entrySet()) {
             SetUp setUp = tried.getKey();
-            List<Visits> all = tried.getValue();
+            List<ClientResponses> all = tried.getValue();
             table.append("| [%s](../src/test/resources/beside/%s) | %,d | %,d | %,d |%n"
                     .formatted(
                             setUp.title(),
                             setUp.files(),
-                            sum(all, Visits::requests),
-                            sum(all, Visits::different),
-                            sum(all, Visits::failed)));
+                            sum(all, ClientResponses::requests),
+                            sum(all, ClientResponses::different),
+                            sum(all, ClientResponses::failed)));
         }
         Files.writeString(Path.of("target", "beside-" + proxy + ".md"), table);
     }
 
-    private static int sum(List<Visits> visits, ToIntFunction<Visits> count) {
-        return visits.stream().mapToInt(count).sum();
+    private static int sum(List<ClientResponses> requests, ToIntFunction<ClientResponses> count) {
+        return requests.stream().mapToInt(count).sum();
     }
 }

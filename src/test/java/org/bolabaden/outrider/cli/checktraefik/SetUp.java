@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.cli.checktraefik;
 
-import static org.bolabaden.outrider.cli.checktraefik.HttpQuestion.http;
-import static org.bolabaden.outrider.cli.checktraefik.HttpQuestion.https;
-import static org.bolabaden.outrider.cli.checktraefik.TcpQuestion.session;
-import static org.bolabaden.outrider.cli.checktraefik.TcpQuestion.tcp;
+import static org.bolabaden.outrider.cli.checktraefik.RepeatedHttpRequest.http;
+import static org.bolabaden.outrider.cli.checktraefik.RepeatedHttpRequest.https;
+import static org.bolabaden.outrider.cli.checktraefik.RepeatedTcpRequest.session;
+import static org.bolabaden.outrider.cli.checktraefik.RepeatedTcpRequest.tcp;
 
 import java.util.List;
 
@@ -13,7 +13,7 @@ import java.util.List;
  * @param files the directory of the files, below {@code src/test/resources/beside}
  * @param title a short description of the set-up
  */
-record SetUp(String files, String title, List<Visitor> clients) {
+record SetUp(String files, String title, List<RepeatingClient> clients) {
     private static final String ANNA = "anna:sturdy-otter-71";
     private static final String LOGIN = "401 Unauthorized, Www-Authenticate: Basic realm=\"traefik\"";
 
@@ -126,7 +126,7 @@ record SetUp(String files, String title, List<Visitor> clients) {
                     https(18443, "www.bank.example.org/")
                             .gets("200 bank, Strict-Transport-Security: max-age=31536000")));
 
-    private SetUp(String files, String title, Visitor... clients) {
+    private SetUp(String files, String title, RepeatingClient... clients) {
         this(files, title, List.of(clients));
     }
 

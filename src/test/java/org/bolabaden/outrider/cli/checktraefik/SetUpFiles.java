@@ -30,7 +30,7 @@ final class SetUpFiles {
                 .toList();
         Pki pki = new Pki(directory.resolve("pki"));
         Pki.Issued server = pki.issue("server");
-        Files.copy(pki.authority(), directory.resolve("ca.pem"));
+        Files.copy(pki.ca(), directory.resolve("ca.pem"));
         Files.copy(server.certificate(), directory.resolve("server.pem"));
         Files.copy(server.key(), directory.resolve("server.key"));
     }

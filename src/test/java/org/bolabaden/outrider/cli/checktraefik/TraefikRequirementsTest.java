@@ -56,7 +56,7 @@ class TraefikRequirementsTest {
     void aCompleteTraefikLacksNothingAndOutriderWritesIntoItsDirectory() throws IOException {
         assertThat(complete("").text()).endsWith("Nothing is missing.\n");
         assertThat(complete("").needs().areMet()).isTrue();
-        assertThat(complete("").needs().facts())
+        assertThat(complete("").needs().variables())
                 .containsExactly(
                         "CONTAINER=proxy",
                         "PROJECT=stack",
@@ -102,7 +102,7 @@ class TraefikRequirementsTest {
                         "--providers.file.filename",
                         "- /etc/bolabaden/routes:/outrider",
                         "- '/srv/my $$tack/config.yml:/outrider/config.yml:ro'");
-        assertThat(traefik.needs().facts())
+        assertThat(traefik.needs().variables())
                 .contains("DIRECTORY=/etc/bolabaden/routes", "MOUNT=/srv/my $tack/config.yml:config.yml");
     }
 
@@ -113,7 +113,7 @@ class TraefikRequirementsTest {
                 .volume("local", "/var/lib/docker/volumes/conf/_data", "/data/conf");
 
         assertThat(traefik.needs().areMet()).isTrue();
-        assertThat(traefik.needs().facts()).contains("DIRECTORY=/var/lib/docker/volumes/conf/_data/dynamic");
+        assertThat(traefik.needs().variables()).contains("DIRECTORY=/var/lib/docker/volumes/conf/_data/dynamic");
     }
 
     @Test
@@ -195,19 +195,19 @@ class TraefikRequirementsTest {
                 .containsExactly(
                         "- --entryPoints.outside.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
                         "- --entryPoints.outside.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
-        assertThat(traefik.needs().facts())
+        assertThat(traefik.needs().variables())
                 .contains("HTTPS_ENTRYPOINT=outside")
                 .noneMatch(fact -> fact.startsWith("EDGE"));
     }
 
     @Test
     void anotherPortThanTheUsualOneIsToldToThePeers() throws IOException {
-        assertThat(new DescribedTraefik(HTTPS).publishing("", 4443, 443).needs().facts())
+        assertThat(new DescribedTraefik(HTTPS).publishing("", 4443, 443).needs().variables())
                 .contains("EDGE=https://10.8.0.1:4443");
         assertThat(new DescribedTraefik("--entryPoints.web.address=:80")
                         .network("host")
                         .needs()
-                        .facts())
+                        .variables())
                 .contains("EDGE=http://10.8.0.1:80", "NETWORK=host");
     }
 
@@ -218,7 +218,7 @@ class TraefikRequirementsTest {
                 + " --certificatesResolvers.myLE.acme.httpChallenge.entryPoint=web");
 
         assertThat(traefik.lines()).containsExactly("- --entryPoints.web.allowACMEByPass=true");
-        assertThat(traefik.needs().facts()).contains("CERT_RESOLVER=myLE", "HTTPS_ENTRYPOINT=websecure");
+        assertThat(traefik.needs().variables()).contains("CERT_RESOLVER=myLE", "HTTPS_ENTRYPOINT=websecure");
         assertThat(traefik.image("traefik:v3.3").needs().warnings())
                 .singleElement()
                 .asString()
@@ -231,7 +231,7 @@ class TraefikRequirementsTest {
                 .contains("TLS-ALPN-01");
         assertThat(complete("--certificatesResolvers.le.acme.tlsChallenge")
                         .needs()
-                        .facts())
+                        .variables())
                 .noneMatch(fact -> fact.startsWith("CERT_RESOLVER"));
     }
 

@@ -17,7 +17,7 @@ final class Trial {
     /** Longer than three failed checks in a row take, by which a backend goes out. */
     private static final Duration BESIDE = Duration.ofSeconds(Long.getLong("outrider.beside.seconds", 12));
 
-    private final Map<SetUp, List<Visits>> visits = new LinkedHashMap<>();
+    private final Map<SetUp, List<ClientResponses>> requests = new LinkedHashMap<>();
 
     /**
      * Makes it.
@@ -30,14 +30,15 @@ final class Trial {
             List<SetUp> setUps, Loopback network, Programs programs, Sidecar sidecar, Consumer<Sidecar> atWork) {
         Trial trial = new Trial();
         for (SetUp setUp : setUps) {
-            trial.visits.put(
+            trial.requests.put(
                     setUp,
                     setUp.clients().stream()
-                            .map(client -> new Visits(client, network))
+                            .map(client -> new ClientResponses(client, network))
                             .toList());
         }
-        List<Visits> all = trial.visits.values().stream().flatMap(List::stream).toList();
-        for (Visits one : all) {
+        List<ClientResponses> all =
+                trial.requests.values().stream().flatMap(List::stream).toList();
+        for (ClientResponses one : all) {
             await().atMost(Sidecar.TIMEOUT).untilAsserted(() -> {
                 programs.areRunning();
                 one.areAsExpected(8);
@@ -59,12 +60,12 @@ final class Trial {
         return trial;
     }
 
-    Map<SetUp, List<Visits>> visits() {
-        return visits;
+    Map<SetUp, List<ClientResponses>> requests() {
+        return requests;
     }
 
     void changedNothingFor(SetUp setUp) {
-        assertThat(visits.get(setUp))
+        assertThat(requests.get(setUp))
                 .as(setUp.files())
                 .filteredOn(one -> one.different() + one.failed() > 0)
                 .isEmpty();

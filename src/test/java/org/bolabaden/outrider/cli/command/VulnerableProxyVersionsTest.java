@@ -28,14 +28,14 @@ class VulnerableProxyVersionsTest {
             Traefik | 3.7.18           | ' (CVE-2026-147639)' | 3.7.20
             """)
     void anUnsafeReleaseIsNamedWithTheOneToTake(String program, String running, String advisory, String fixed) {
-        assertThat(releases.doubt(program, running))
+        assertThat(releases.warning(program, running))
                 .contains("%s %s is known to be unsafe, as of %s%s: update to %s or newer"
                         .formatted(program, running, releases.asOf(), advisory, fixed));
     }
 
     @Test
     void aReleaseBeforeTheListIsNamed() {
-        assertThat(releases.doubt("HAProxy", "2.4.30"))
+        assertThat(releases.warning("HAProxy", "2.4.30"))
                 .contains("HAProxy 2.4.30 is too old for Outrider: expected 2.6 or newer");
     }
 
@@ -52,7 +52,7 @@ class VulnerableProxyVersionsTest {
         "Traefik,dev"
     })
     void nothingIsSaidOfOneThatIsNotListed(String program, String running) {
-        assertThat(releases.doubt(program, running)).isEmpty();
+        assertThat(releases.warning(program, running)).isEmpty();
     }
 
     @Test
@@ -73,7 +73,7 @@ class VulnerableProxyVersionsTest {
 
         assertThat(image.results())
                 .hasSize(5)
-                .allSatisfy(found -> assertThat(releases.doubt(
+                .allSatisfy(found -> assertThat(releases.warning(
                                 Map.of("haproxy", "HAProxy", "traefik", "Traefik", "redis", "Redis")
                                         .get(found.group(1)),
                                 found.group(2)))

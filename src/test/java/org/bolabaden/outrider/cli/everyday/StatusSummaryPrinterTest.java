@@ -74,7 +74,7 @@ class StatusSummaryPrinterTest {
     }
 
     @Test
-    void everyWindowHasTheVerdictAndIsNotOverrun() throws Exception {
+    void everyWindowHasTheOverviewAndIsNotOverrun() throws Exception {
         for (int height = 8; height < 50; height += 5) {
             for (int width = 30; width < 140; width += 13) {
                 int columns = width;

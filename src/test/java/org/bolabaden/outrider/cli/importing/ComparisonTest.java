@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ComparisonTest {
     private static final Seen REFUSED = new Seen(Seen.Kind.REFUSED, Map.of());
-    private static final Visit SHOP = Visit.of("https://shop.example.org/");
+    private static final ClientRequest SHOP = ClientRequest.of("https://shop.example.org/");
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -44,9 +44,9 @@ class ComparisonTest {
         }
     }
 
-    private static Seen seen(LoopbackNetwork network, OurEdge edge, Visit visit) {
-        try (Visitor client = network.client("127.0.0.2")) {
-            return Seen.of(edge.ports().ask(client, visit), List.of());
+    private static Seen seen(LoopbackNetwork network, OurEdge edge, ClientRequest request) {
+        try (FleetClient client = network.client("127.0.0.2")) {
+            return Seen.of(edge.ports().ask(client, request), List.of());
         }
     }
 }

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.cli.importing;
 
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /** The ports of loopback that stand for a proxy's ports 80 and 443. */
@@ -13,15 +13,15 @@ record EdgePorts(int plain, int secure) {
     }
 
     /** Sends the request to the port of its scheme. Its Host header has no port, unless the request sets one. */
-    Answer ask(Visitor client, Visit visit) {
-        return askAt(visit.tls() ? secure : plain, client, visit);
+    ClientResponse ask(FleetClient client, ClientRequest request) {
+        return askAt(request.tls() ? secure : plain, client, request);
     }
 
     /** The same at any port. */
-    static Answer askAt(int port, Visitor client, Visit visit) {
-        Visit named = visit.with("Host", visit.headers().getOrDefault("Host", visit.host()));
+    static ClientResponse askAt(int port, FleetClient client, ClientRequest request) {
+        ClientRequest named = request.with("Host", request.headers().getOrDefault("Host", request.host()));
         return client.askAt(
                 LoopbackNetwork.ADDRESS,
-                new Visit(named.method(), named.tls(), named.host(), port, named.path(), named.headers()));
+                new ClientRequest(named.method(), named.tls(), named.host(), port, named.path(), named.headers()));
     }
 }

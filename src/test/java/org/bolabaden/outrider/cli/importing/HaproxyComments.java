@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Decides whether the import of a haproxy.cfg said a difference. A comment counts only for the kind of difference that
@@ -21,7 +21,7 @@ record HaproxyComments(ImportedRegistry imported) {
 
     boolean say(HaproxyRequest request, Seen original, Seen ours) {
         Optional<Service> service =
-                request.tcp() ? takingStream(request.visit().host()) : imported.taking(request.visit());
+                request.tcp() ? takingStream(request.request().host()) : imported.taking(request.request());
         if (service.isEmpty()) {
             String named = original.isServed()
                     ? "\\b" + original.details().get("container") + "\\b|left out: line"
@@ -30,17 +30,17 @@ record HaproxyComments(ImportedRegistry imported) {
         }
         List<String> notes = imported.notesOf(service.get());
         boolean closed = service.get().site().access().allowed().equals(List.of(ImportedServiceDraft.NO_CLIENT));
-        return notes.stream().anyMatch(note -> closed || names(note, request.visit(), original, ours));
+        return notes.stream().anyMatch(note -> closed || names(note, request.request(), original, ours));
     }
 
-    private static boolean names(String note, Visit visit, Seen original, Seen ours) {
+    private static boolean names(String note, ClientRequest request, Seen original, Seen ours) {
         Matcher also = ALSO_GETS.matcher(note);
         if (also.matches()) {
-            String asked = also.group(1) == null ? visit.path().replaceFirst("\\?.*", "") : visit.host();
+            String asked = also.group(1) == null ? request.path().replaceFirst("\\?.*", "") : request.host();
             return asked.matches("(?i)" + also.group(2).replace(".", "[.]").replace("*", ".*"));
         }
         return (note.contains("plain HTTP is now redirected to HTTPS")
-                        && !visit.tls()
+                        && !request.tls()
                         && ours.kind() == Seen.Kind.REDIRECTED)
                 || (note.contains("matches only some source addresses") && !ours.isServed())
                 || (note.contains(" appended a value to the header X-Role")

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /**
@@ -94,8 +94,8 @@ final class HaproxyComparison implements AutoCloseable {
     }
 
     private static boolean isSentToHttps(HaproxyRequest request, Seen seen) {
-        return !request.visit().tls()
-                && ("https://" + request.visit().host() + request.visit().path())
+        return !request.request().tls()
+                && ("https://" + request.request().host() + request.request().path())
                         .equals(seen.details().get("location"));
     }
 
@@ -127,20 +127,20 @@ final class HaproxyComparison implements AutoCloseable {
 
     /** The responses in the order of the requests; null for those that are not asked. */
     private List<Seen> ask(EdgePorts at, List<HaproxyRequest> requests, IntPredicate asked) {
-        Map<String, Visitor> clients = new HashMap<>();
+        Map<String, FleetClient> clients = new HashMap<>();
         List<Seen> responses = IntStream.range(0, requests.size())
                 .mapToObj(number -> {
                     HaproxyRequest request = requests.get(number);
-                    Visitor client = clients.computeIfAbsent(request.from(), network::client);
+                    FleetClient client = clients.computeIfAbsent(request.from(), network::client);
                     return asked.test(number) ? Seen.of(answer(at, client, request), HEADERS) : null;
                 })
                 .toList();
-        clients.values().forEach(Visitor::close);
+        clients.values().forEach(FleetClient::close);
         return responses;
     }
 
-    private Answer answer(EdgePorts at, Visitor client, HaproxyRequest request) {
-        return request.tcp() ? EdgePorts.askAt(tcp, client, request.visit()) : at.ask(client, request.visit());
+    private ClientResponse answer(EdgePorts at, FleetClient client, HaproxyRequest request) {
+        return request.tcp() ? EdgePorts.askAt(tcp, client, request.request()) : at.ask(client, request.request());
     }
 
     @Override

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.importing;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.oracle.Dice;
 
 /**
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.oracle.Dice;
  *
  * @param tcp whether it goes to the port of the tcp services
  */
-record HaproxyRequest(String from, Visit visit, boolean tcp) {
+record HaproxyRequest(String from, ClientRequest request, boolean tcp) {
     /** The office, the LAN and a stranger. */
     private static final List<String> CLIENTS = List.of("127.0.1.1", "127.0.2.2", "127.0.3.3");
 
@@ -52,14 +52,16 @@ record HaproxyRequest(String from, Visit visit, boolean tcp) {
         for (int left = http ? count : 0; left > 0; left--) {
             // Most requests are for the hosts that the rules name.
             String host = dice.pick(dice.chance(60) ? HOSTS.subList(0, 4) : HOSTS);
-            Visit visit = Visit.of((https && dice.chance(65) ? "https://" : "http://") + host + dice.pick(PATHS));
-            visit = dice.chance(50) ? visit.loggedIn() : visit;
-            visit = dice.chance(25) ? visit.with("X-Role", "admin") : visit;
-            requests.add(new HaproxyRequest(dice.pick(CLIENTS), dice.chance(10) ? visit.by("POST") : visit, false));
+            ClientRequest request =
+                    ClientRequest.of((https && dice.chance(65) ? "https://" : "http://") + host + dice.pick(PATHS));
+            request = dice.chance(50) ? request.loggedIn() : request;
+            request = dice.chance(25) ? request.with("X-Role", "admin") : request;
+            requests.add(new HaproxyRequest(dice.pick(CLIENTS), dice.chance(10) ? request.by("POST") : request, false));
         }
         String scheme = file.matches("(?s).*(ssl_sni|\\{\\{tcp}} ssl).*") ? "https://" : "http://";
         for (String host : file.contains("{{tcp}}") ? HOSTS.subList(0, 7) : List.<String>of()) {
-            CLIENTS.forEach(from -> requests.add(new HaproxyRequest(from, Visit.of(scheme + host + "/"), true)));
+            CLIENTS.forEach(
+                    from -> requests.add(new HaproxyRequest(from, ClientRequest.of(scheme + host + "/"), true)));
         }
         return requests;
     }
@@ -69,11 +71,13 @@ record HaproxyRequest(String from, Visit visit, boolean tcp) {
      * does.
      */
     boolean respellsAPath() {
-        return visit.path().startsWith("/ADMIN");
+        return request.path().startsWith("/ADMIN");
     }
 
     HaproxyRequest byHttps() {
         return new HaproxyRequest(
-                from, new Visit(visit.method(), true, visit.host(), 443, visit.path(), visit.headers()), false);
+                from,
+                new ClientRequest(request.method(), true, request.host(), 443, request.path(), request.headers()),
+                false);
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.plan.Planner;
 
 /** What {@code outrider import} printed, loaded and rendered in the test's own process with all backends up. */
 final class ImportedRegistry {
-    /** The login that {@link Visit#loggedIn} sends, in a hash that both proxies verify quickly. */
+    /** The login that {@link ClientRequest#loggedIn} sends, in a hash that both proxies verify quickly. */
     static final String USER = "ann:$1$outrider$ujKhMDpEsQcbdJzftBNcI.";
 
     private final String text;
@@ -79,7 +79,7 @@ final class ImportedRegistry {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.asked(settings));
+        var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.readOnce(settings));
         List<String> files = new ArrayList<>();
         for (var template : settings.templates()) {
             files.add(new Renderer().render(template.input(), models.apply(template)));
@@ -88,12 +88,12 @@ final class ImportedRegistry {
     }
 
     /** The http service that gets the request. */
-    Optional<Service> taking(Visit visit) {
+    Optional<Service> taking(ClientRequest request) {
         return HostPathRoute.find(
                 registry.services().values().stream()
                         .filter(service -> service.section() == RegistrySection.HTTP)
                         .toList(),
-                visit.host() + visit.path());
+                request.host() + request.path());
     }
 
     /** The comments under a service's name. */

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.importing;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 
 /**
  * What is compared of a client's response. All refusals are alike, from a closed connection to 401, 404 and 503.
@@ -19,7 +19,7 @@ record Seen(Kind kind, Map<String, String> details) {
     }
 
     /** @param headers those to compare in the request that the application got and in its response, in lower case */
-    static Seen of(Answer response, List<String> headers) {
+    static Seen of(ClientResponse response, List<String> headers) {
         Map<String, String> details = new TreeMap<>();
         if (response.reachedContainer()) {
             List.of("container", "method", "path", "host").forEach(name -> details.put(name, response.seen(name)));

@@ -110,7 +110,7 @@ class SiteKindsTest {
                 Drains.NONE,
                 Instant.EPOCH);
         Plan plan = Planner.plan(1, input).plan();
-        RouterCoexistenceRules routers = LiveRouterPlanner.asked(settings)
+        RouterCoexistenceRules routers = LiveRouterPlanner.readOnce(settings)
                 .routers(settings, "v", registry.services().values());
         return new Renderer()
                 .render(

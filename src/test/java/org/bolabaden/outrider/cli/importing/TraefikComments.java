@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Decides whether an import has said a difference: by a comment of the right kind, about the router or the service of
@@ -14,20 +14,20 @@ record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
     private static final String MOVED = "also matched requests|it now gets requests|is now redirected to /";
 
     /** Returns true if the responses are a redirect to the same URL in HTTPS. */
-    static boolean isUpgrade(Visit visit, Seen seen) {
-        return !visit.tls()
-                && ("https://" + visit.host() + visit.path())
+    static boolean isUpgrade(ClientRequest request, Seen seen) {
+        return !request.tls()
+                && ("https://" + request.host() + request.path())
                         .equals(seen.details().get("location"));
     }
 
     /** @param router that took the request in the original */
-    boolean say(Visit visit, String router, Seen before, Seen now) {
+    boolean say(ClientRequest request, String router, Seen before, Seen now) {
         if (imported.leftOut().stream().anyMatch(line -> names(line, router))) {
             return true;
         }
-        Pattern kind = Pattern.compile(MOVED + "|" + kind(visit, before, now));
+        Pattern kind = Pattern.compile(MOVED + "|" + kind(request, before, now));
         List<String> notes = new ArrayList<>();
-        imported.taking(visit).ifPresent(service -> notes.addAll(imported.notesOf(service)));
+        imported.taking(request).ifPresent(service -> notes.addAll(imported.notesOf(service)));
         boolean own = false;
         for (String line : imported.toString().lines().toList()) {
             if (line.matches("  \\S.*")) {
@@ -39,8 +39,8 @@ record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
         return notes.stream().anyMatch(note -> kind.matcher(note).find());
     }
 
-    private static String kind(Visit visit, Seen before, Seen now) {
-        if (isUpgrade(visit, now)) {
+    private static String kind(ClientRequest request, Seen before, Seen now) {
+        if (isUpgrade(request, now)) {
             return "also served it over plain HTTP|blocks all clients until";
         }
         if (!now.isServed()) {

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /** Sends the same requests to an original on Traefik, and to its import on both of Outrider's edges. */
@@ -34,11 +34,11 @@ final class TraefikComparison implements AutoCloseable {
             "strict-transport-security",
             "x-robots-tag");
 
-    private record Probe(String from, Visit visit) {}
+    private record Probe(String from, ClientRequest request) {}
 
     private final Path directory;
     private final LoopbackNetwork network = new LoopbackNetwork();
-    private final int loginServer = network.serve(new LoginServer());
+    private final int loginServer = network.serve(new AuthServer());
     private final OurHaproxy haproxy;
     private final OurTraefik traefik;
     private final Map<JsonNode, OriginalTraefik> originals = new HashMap<>();
@@ -63,7 +63,7 @@ final class TraefikComparison implements AutoCloseable {
                 .replaceAll(_ -> "    port: " + FreePorts.next());
         String shown = original + "\n# imported\n" + text;
         List<Probe> probes = probes(original, real);
-        Map<Probe, Answer> before = ask(new EdgePorts(real.port(":80"), real.port(":443")), probes);
+        Map<Probe, ClientResponse> before = ask(new EdgePorts(real.port(":80"), real.port(":443")), probes);
         Map<String, String> routers = real.routers(probes.stream()
                 .filter(probe -> before.get(probe).status() > 0)
                 .map(TraefikComparison::id)
@@ -75,13 +75,13 @@ final class TraefikComparison implements AutoCloseable {
                 Seen now = Seen.of(response, HEADERS);
                 // A refusal at once is as good as a redirect to HTTPS and a refusal there.
                 Probe judged = now.kind() == Seen.Kind.REFUSED
-                                && TraefikComments.isUpgrade(probe.visit, Seen.of(before.get(probe), HEADERS))
+                                && TraefikComments.isUpgrade(probe.request, Seen.of(before.get(probe), HEADERS))
                         ? secure(probe)
                         : probe;
                 Seen then = Seen.of(before.get(judged), HEADERS);
                 String router = routers.getOrDefault(id(judged), "");
                 boolean said = Judgement.of(then, now, false) == Judgement.SILENT
-                        && comments.say(judged.visit, router, then, now);
+                        && comments.say(judged.request, router, then, now);
                 judgements.add(shown, probe + " on " + edge + ", router " + router, then, now, said);
             });
         }
@@ -100,13 +100,13 @@ final class TraefikComparison implements AutoCloseable {
                 .matcher(text);
         while (service.find()) {
             for (String from : List.of(OFFICE, STRANGER)) {
-                try (Visitor client = network.client(from)) {
-                    Visit visit = Visit.of("http://stream.example.org/");
+                try (FleetClient client = network.client(from)) {
+                    ClientRequest request = ClientRequest.of("http://stream.example.org/");
                     judgements.add(
                             shown,
                             "TCP from " + from,
-                            Seen.of(EdgePorts.askAt(real.port(STREAM), client, visit), List.of()),
-                            Seen.of(EdgePorts.askAt(Integer.parseInt(service.group(2)), client, visit), List.of()),
+                            Seen.of(EdgePorts.askAt(real.port(STREAM), client, request), List.of()),
+                            Seen.of(EdgePorts.askAt(Integer.parseInt(service.group(2)), client, request), List.of()),
                             closed(text, service.end()));
                 }
             }
@@ -137,12 +137,12 @@ final class TraefikComparison implements AutoCloseable {
         List<Probe> probes = new ArrayList<>();
         for (String scheme : real.port(":443") > 0 ? List.of("https", "http") : List.of("http")) {
             hosts.forEach(host -> paths.forEach(path -> {
-                Visit visit = Visit.of(scheme + "://" + host + path);
-                probes.add(new Probe(STRANGER, visit.with("X-Role", "boss").with("X-Auth-Role", "boss")));
-                probes.add(new Probe(STRANGER, visit.loggedIn()));
-                probes.add(new Probe(OFFICE, visit.with("X-Forwarded-For", STRANGER)));
+                ClientRequest request = ClientRequest.of(scheme + "://" + host + path);
+                probes.add(new Probe(STRANGER, request.with("X-Role", "boss").with("X-Auth-Role", "boss")));
+                probes.add(new Probe(STRANGER, request.loggedIn()));
+                probes.add(new Probe(OFFICE, request.with("X-Forwarded-For", STRANGER)));
                 if (!original.named("POST").isEmpty()) {
-                    probes.add(new Probe(STRANGER, visit.by("POST").with("Content-Length", "0")));
+                    probes.add(new Probe(STRANGER, request.by("POST").with("Content-Length", "0")));
                 }
             }));
         }
@@ -150,23 +150,25 @@ final class TraefikComparison implements AutoCloseable {
     }
 
     private static Probe secure(Probe plain) {
-        Visit visit = plain.visit;
-        return new Probe(plain.from, new Visit(visit.method(), true, visit.host(), 443, visit.path(), visit.headers()));
+        ClientRequest request = plain.request;
+        return new Probe(
+                plain.from,
+                new ClientRequest(request.method(), true, request.host(), 443, request.path(), request.headers()));
     }
 
     private static String id(Probe probe) {
         return probe.toString();
     }
 
-    private Map<Probe, Answer> ask(EdgePorts ports, List<Probe> probes) {
-        Map<Probe, Answer> responses = new LinkedHashMap<>();
-        try (Visitor stranger = network.client(STRANGER);
-                Visitor office = network.client(OFFICE)) {
+    private Map<Probe, ClientResponse> ask(EdgePorts ports, List<Probe> probes) {
+        Map<Probe, ClientResponse> responses = new LinkedHashMap<>();
+        try (FleetClient stranger = network.client(STRANGER);
+                FleetClient office = network.client(OFFICE)) {
             probes.forEach(probe -> responses.put(
                     probe,
                     ports.ask(
                             probe.from.equals(OFFICE) ? office : stranger,
-                            probe.visit.with(OriginalTraefik.PROBE, id(probe)))));
+                            probe.request.with(OriginalTraefik.PROBE, id(probe)))));
         }
         return responses;
     }

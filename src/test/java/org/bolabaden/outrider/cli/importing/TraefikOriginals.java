@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.oracle.Dice;
 
 /**
@@ -28,8 +28,8 @@ final class TraefikOriginals {
             "{entryPoints: {websecure: {asDefault: true, http: {tls: true, middlewares: front@docker}}}}");
 
     private static final List<String> USUAL = List.of(
-            "basicAuth: {users: '" + LoginServer.BASIC_USER + "'}",
-            "basicAuth: {users: '" + LoginServer.BASIC_USER + "', removeHeader: true}",
+            "basicAuth: {users: '" + AuthServer.BASIC_USER + "'}",
+            "basicAuth: {users: '" + AuthServer.BASIC_USER + "', removeHeader: true}",
             "ipAllowList: {sourceRange: " + TraefikComparison.OFFICE + "/32}",
             "forwardAuth: {address: 'http://127.0.0.1:PORT_login/strict', authResponseHeaders: Remote-User}",
             "redirectScheme: {scheme: https}",
@@ -219,21 +219,21 @@ final class TraefikOriginals {
 
     private void stream() throws IOException {
         String owner = dice.chance(50) ? "" : container();
-        String guard = dice.pick(
+        String accessRule = dice.pick(
                 "", "ipAllowList: {sourceRange: " + TraefikComparison.OFFICE + "}", "inFlightConn: {amount: 9}");
         define(
                 owner,
                 "tcp/routers/stream",
                 "{rule: 'HostSNI(`*`)', entryPoints: stream, service: stream"
-                        + (guard.isEmpty() ? "}" : ", middlewares: guard}"));
+                        + (accessRule.isEmpty() ? "}" : ", middlewares: guard}"));
         define(
                 owner,
                 "tcp/services/stream",
                 owner.isEmpty()
                         ? "{loadBalancer: {servers: [{address: '127.0.0.1:PORT_f1'}]}}"
                         : "{loadBalancer: {server: {port: PORT_" + owner + "}}}");
-        if (!guard.isEmpty()) {
-            define(owner, "tcp/middlewares/guard", "{" + guard + "}");
+        if (!accessRule.isEmpty()) {
+            define(owner, "tcp/middlewares/guard", "{" + accessRule + "}");
         }
     }
 

@@ -62,8 +62,8 @@ class GitBranchPullerTest {
                 signers);
     }
 
-    private GitBranchPuller.Look.Fetched fetch() throws FetchException {
-        return (GitBranchPuller.Look.Fetched) pull.look(git);
+    private GitBranchPuller.PollResult.Fetched fetch() throws FetchException {
+        return (GitBranchPuller.PollResult.Fetched) pull.poll(git);
     }
 
     private Path current() throws IOException {
@@ -71,11 +71,11 @@ class GitBranchPullerTest {
     }
 
     private void assertRefused(String why) {
-        Optional<GitBranchPuller.Here> before = pull.here();
-        assertThatThrownBy(() -> pull.look(git))
+        Optional<GitBranchPuller.Checkout> before = pull.checkout();
+        assertThatThrownBy(() -> pull.poll(git))
                 .isInstanceOf(FetchException.class)
                 .hasMessageContaining(why);
-        assertThat(pull.here()).isEqualTo(before);
+        assertThat(pull.checkout()).isEqualTo(before);
     }
 
     @Test
@@ -91,12 +91,12 @@ class GitBranchPullerTest {
 
     @Test
     void theBranchsCommitIsBroughtHereOnce() throws Exception {
-        GitBranchPuller.Look.Fetched first = fetch();
+        GitBranchPuller.PollResult.Fetched first = fetch();
 
         assertThat(first.commit()).isEqualTo(repository.head());
         assertThat(first.before()).isEmpty();
         assertThat(current().resolve("services.yaml")).hasContent("one");
-        assertThat(pull.look(git)).isEqualTo(new GitBranchPuller.Look.Same(repository.head()));
+        assertThat(pull.poll(git)).isEqualTo(new GitBranchPuller.PollResult.Same(repository.head()));
     }
 
     @Test
@@ -107,7 +107,7 @@ class GitBranchPullerTest {
             String before = repository.head();
             repository.write("services.yaml", content).push();
             assertThat(fetch())
-                    .isEqualTo(new GitBranchPuller.Look.Fetched(repository.head(), Optional.of(before), false));
+                    .isEqualTo(new GitBranchPuller.PollResult.Fetched(repository.head(), Optional.of(before), false));
         }
 
         assertThat(current().resolve("services.yaml")).hasContent("three");
@@ -276,7 +276,7 @@ class GitBranchPullerTest {
         GitRepository newer = new GitRepository(Files.createDirectory(root.resolve("newer")), "sha256");
         String commit = newer.write("services.yaml", "two").push();
 
-        assertThat(pull.look(from(newer.url(), Optional.empty(), Optional.empty()))
+        assertThat(pull.poll(from(newer.url(), Optional.empty(), Optional.empty()))
                         .commit())
                 .isEqualTo(commit)
                 .hasSize(64);
@@ -292,7 +292,7 @@ class GitBranchPullerTest {
         }
 
         for (String repo : List.of(repository.url(), root + "/registry", repository.tree() + "/")) {
-            pull.look(from(repo, Optional.empty(), Optional.empty()));
+            pull.poll(from(repo, Optional.empty(), Optional.empty()));
             assertThat(current().resolve("services.yaml")).hasContent("one");
         }
     }

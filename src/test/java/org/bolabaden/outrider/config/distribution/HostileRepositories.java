@@ -17,7 +17,7 @@ public final class HostileRepositories {
         return List.of(
                 Target.answering("git-tree", input -> {
                             Optional<String> fault = GitTreeListing.of(new String(input, StandardCharsets.UTF_8))
-                                    .fault();
+                                    .refusal();
                             return fault.map(line -> Reading.refused(List.of(line)))
                                     .orElse(Reading.taken());
                         })

@@ -11,28 +11,28 @@ class TaskTriggerCoalescerTest {
 
     @Test
     void whoAskBeforeARoundBeginsShareIt() throws Exception {
-        long one = rounds.ask();
-        long other = rounds.ask();
+        long one = rounds.request();
+        long other = rounds.request();
         AtomicInteger worked = new AtomicInteger();
 
-        assertThat(rounds.isAsked()).isTrue();
+        assertThat(rounds.isRequested()).isTrue();
         rounds.run(worked::incrementAndGet);
 
         assertThat(rounds.await(one, Duration.ZERO)).isTrue();
         assertThat(rounds.await(other, Duration.ZERO)).isTrue();
-        assertThat(rounds.isAsked()).isFalse();
+        assertThat(rounds.isRequested()).isFalse();
         assertThat(worked).hasValue(1);
     }
 
     @Test
     void whoAsksDuringARoundWaitsForTheNext() throws Exception {
-        rounds.ask();
+        rounds.request();
         long[] late = new long[1];
 
-        rounds.run(() -> late[0] = rounds.ask());
+        rounds.run(() -> late[0] = rounds.request());
 
         assertThat(rounds.await(late[0], Duration.ofMillis(20))).isFalse();
-        assertThat(rounds.isAsked()).isTrue();
+        assertThat(rounds.isRequested()).isTrue();
         rounds.run(() -> {});
         assertThat(rounds.await(late[0], Duration.ZERO)).isTrue();
     }

@@ -38,7 +38,7 @@ public final class DiscoveredServices {
     private HopRouterSettings.HopKind hopKind = HopRouterSettings.HopKind.HEADERS;
     private List<String> allowed = List.of();
     private CopyPolicy copyPolicy = CopyPolicy.UNSAID;
-    private AuthMiddlewarePresence guard = AuthMiddlewarePresence.NONE;
+    private AuthMiddlewarePresence auth = AuthMiddlewarePresence.NONE;
     private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
@@ -74,7 +74,7 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices authority(Path file) {
+    public DiscoveredServices ca(Path file) {
         ca = Optional.of(file);
         return this;
     }
@@ -97,8 +97,8 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices guard(AuthMiddlewarePresence other) {
-        guard = other;
+    public DiscoveredServices auth(AuthMiddlewarePresence other) {
+        auth = other;
         return this;
     }
 
@@ -167,7 +167,7 @@ public final class DiscoveredServices {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
                 .map(node -> DiscoveredServiceBackendFactory.of(
-                        new DiscoveredServiceBackendFactory.Asked(
+                        new DiscoveredServiceBackendFactory.ProbeRequest(
                                 name,
                                 host,
                                 Optional.of(path),
@@ -193,7 +193,7 @@ public final class DiscoveredServices {
                 new ClaimedHost(host),
                 host,
                 path,
-                guard,
+                auth,
                 http2,
                 sticky,
                 variants,

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.damage.sites;
 
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * Real applications from Debian. Each is started by a script that finds its address in {@code $AT}, and listens at port
@@ -60,8 +60,8 @@ enum Application {
         this.script = script;
     }
 
-    Visit pageAt(String name) {
-        return Visit.of("https://" + name + ".example.org" + page).by(this == XMLRPC ? "POST" : "GET");
+    ClientRequest pageAt(String name) {
+        return ClientRequest.of("https://" + name + ".example.org" + page).by(this == XMLRPC ? "POST" : "GET");
     }
 
     boolean hasFrontPage() {

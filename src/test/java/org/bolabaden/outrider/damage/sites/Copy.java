@@ -3,11 +3,11 @@ package org.bolabaden.outrider.damage.sites;
 import java.nio.file.Path;
 import java.util.Map;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** One container of a site: a real program, and what Docker says of it. */
 final class Copy {
@@ -16,12 +16,12 @@ final class Copy {
     final FleetNode node;
     private final Container container;
     private final Daemon program;
-    private final Visit page;
+    private final ClientRequest page;
 
-    Copy(FleetNode node, Container container, String script, Visit page) {
+    Copy(FleetNode node, Container container, String script, ClientRequest page) {
         this.node = node;
         this.container = container;
-        this.page = new Visit(page.method(), false, page.host(), PORT, page.path(), Map.of());
+        this.page = new ClientRequest(page.method(), false, page.host(), PORT, page.path(), Map.of());
         Path home =
                 node.write("sites/" + container.name() + "/start.sh", script).getParent();
         // The kernel sends SIGHUP and SIGCONT to a frozen program when its process group loses its parent.
@@ -99,7 +99,7 @@ final class Copy {
 
     /** Asks the application itself, so that no proxy and no Outrider sees the request. */
     int status() {
-        try (Visitor local = node.client(node.privateAddress())) {
+        try (FleetClient local = node.client(node.privateAddress())) {
             return local.askAt(container.address(), page).status();
         }
     }

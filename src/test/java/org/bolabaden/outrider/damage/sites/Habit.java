@@ -4,9 +4,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /** What happens to a healthy site on an ordinary day. */
 enum Habit {
@@ -40,7 +40,7 @@ enum Habit {
     void live(SiteFleet fleet, Site site, Application application, Random random) {
         FleetNode entry = fleet.node(random.nextInt(3));
         // In half of the rounds the site has another client, whose page works.
-        List<Visit> others = this != QUIET_NIGHT && random.nextBoolean() ? List.of(site.page()) : List.of();
+        List<ClientRequest> others = this != QUIET_NIGHT && random.nextBoolean() ? List.of(site.page()) : List.of();
         Runnable aWhile = () -> Time.pass(random.nextInt(30, 60));
         fleet.visiting(entry, others, () -> {
             switch (this) {
@@ -72,13 +72,13 @@ enum Habit {
         });
     }
 
-    private static Visit guess(Site site, Random random) {
-        return Visit.of("https://" + site.host() + SCANNED.get(random.nextInt(SCANNED.size())))
+    private static ClientRequest guess(Site site, Random random) {
+        return ClientRequest.of("https://" + site.host() + SCANNED.get(random.nextInt(SCANNED.size())))
                 .by(List.of("GET", "GET", "POST", "OPTIONS").get(random.nextInt(4)));
     }
 
-    private static void ask(SiteFleet fleet, FleetNode node, List<Visit> visits) {
-        try (Visitor client = fleet.client()) {
+    private static void ask(SiteFleet fleet, FleetNode node, List<ClientRequest> visits) {
+        try (FleetClient client = fleet.client()) {
             visits.forEach(visit -> client.ask(node, visit));
         }
     }

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /**
  * A drawn failure of a site of its own, so that many can overlap.
@@ -25,7 +25,7 @@ record Interruption(
         Breakdown breakdown,
         int status,
         List<Integer> phases,
-        List<Visit> traffic,
+        List<ClientRequest> traffic,
         FleetNode entry,
         int afterSeconds) {
     private static final int MIN_SECONDS = 5;
@@ -46,7 +46,7 @@ record Interruption(
                         Stream.of(SiteFleet.Trait.BOUNCER).filter(_ -> breakdown == Breakdown.BOUNCER_REFUSES_ALL))
                 .collect(Collectors.toSet());
         Site site = fleet.add(
-                Visit.of("https://site%d.example.org%s".formatted(fleet.sites.size() + 1, page)),
+                ClientRequest.of("https://site%d.example.org%s".formatted(fleet.sites.size() + 1, page)),
                 Breakdown.nginx(page),
                 traits);
         return new Interruption(
@@ -111,7 +111,7 @@ record Interruption(
                 breakdown,
                 status,
                 phases,
-                traffic.stream().map(Visit::path).toList(),
+                traffic.stream().map(ClientRequest::path).toList(),
                 outage);
         return outage;
     }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -32,7 +32,7 @@ class LongIncidents {
         try (SiteFleet fleet = new SiteFleet(directory, 3, "0s")) {
             for (int number = 1; number <= 9; number++) {
                 fleet.add(
-                        Visit.of(Sites.url("site" + number)),
+                        ClientRequest.of(Sites.url("site" + number)),
                         Breakdown.nginx("/"),
                         number > 6 ? Set.of(SiteFleet.Trait.TWIN) : Set.of());
             }

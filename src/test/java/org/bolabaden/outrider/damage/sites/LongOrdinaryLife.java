@@ -19,12 +19,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,9 +103,10 @@ class LongOrdinaryLife {
 
     /** Adds a site behind a bouncer. Its only client is banned, and the name server fails for a minute. */
     private static List<Runnable> troublesOfOthers(SiteFleet fleet) {
-        Site site = fleet.add(Visit.of(Sites.url("bounced")), Breakdown.nginx("/"), Set.of(SiteFleet.Trait.BOUNCER));
+        Site site = fleet.add(
+                ClientRequest.of(Sites.url("bounced")), Breakdown.nginx("/"), Set.of(SiteFleet.Trait.BOUNCER));
         return List.of(() -> fleet.zone.failFor(60), () -> {
-            try (Visitor banned = fleet.fleet.newClient(Bouncer.BANNED)) {
+            try (FleetClient banned = fleet.fleet.newClient(Bouncer.BANNED)) {
                 for (int request = 0; request < 40; request++) {
                     assertThat(banned.ask(fleet.node(request), site.page()).status())
                             .isEqualTo(403);
@@ -117,7 +118,8 @@ class LongOrdinaryLife {
 
     private void add(SiteFleet fleet, String form, Set<SiteFleet.Trait> traits) {
         for (Application application : Application.values()) {
-            Visit page = application.pageAt(form + "-" + application.name().toLowerCase(Locale.ROOT));
+            ClientRequest page =
+                    application.pageAt(form + "-" + application.name().toLowerCase(Locale.ROOT));
             applications.put(fleet.add(page, application.script, traits), application);
         }
     }
@@ -187,7 +189,7 @@ class LongOrdinaryLife {
         List<JsonNode> outs = fleet.fleet.nodes().stream()
                 .flatMap(node -> node.outrider().log().lines())
                 .filter(line -> line.startsWith("{"))
-                .map(line -> new Sidecar.Answer(200, "", line).json())
+                .map(line -> new Sidecar.Response(200, "", line).json())
                 .filter(event -> TAKING_OUT.contains(event.path("event").asText())
                         && time(event).isAfter(began))
                 .toList();

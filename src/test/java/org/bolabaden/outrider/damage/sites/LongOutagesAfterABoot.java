@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +72,8 @@ class LongOutagesAfterABoot {
     }
 
     private static Interruption interruption(SiteFleet fleet, Breakdown kind) {
-        Site site = fleet.add(Visit.of(Sites.url("site" + (fleet.sites.size() + 1))), Breakdown.nginx("/"), Set.of());
+        Site site = fleet.add(
+                ClientRequest.of(Sites.url("site" + (fleet.sites.size() + 1))), Breakdown.nginx("/"), Set.of());
         return new Interruption(
                 site, kind, 500, List.of(SECONDS_DOWN), List.of(), fleet.node(0), SECONDS_AFTER_THE_BOOT);
     }

@@ -1,19 +1,19 @@
 package org.bolabaden.outrider.damage.sites;
 
 import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 
 /**
  * A name with its containers.
  *
  * @param page a request that the healthy site answers with 200
  */
-record Site(Visit page, List<Copy> copies) {
+record Site(ClientRequest page, List<Copy> copies) {
     String host() {
         return page.host();
     }
 
-    Visit at(String path) {
-        return Visit.of("https://" + host() + path).loggedIn();
+    ClientRequest at(String path) {
+        return ClientRequest.of("https://" + host() + path).loggedIn();
     }
 }

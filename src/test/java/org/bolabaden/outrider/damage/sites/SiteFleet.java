@@ -13,18 +13,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.Installer;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 
 /**
  * Installed nodes with many sites. Each node sends to the manual's phone, and to a second one that gets warnings too.
@@ -68,7 +68,7 @@ final class SiteFleet implements AutoCloseable {
     }
 
     /** Adds a site on the next node, and its copy on the node after that. */
-    Site add(Visit page, String script, Set<Trait> traits) {
+    Site add(ClientRequest page, String script, Set<Trait> traits) {
         String name = page.host().split("\\.", 2)[0];
         Map<String, String> labels = new HashMap<>(Map.of(
                 "traefik.enable",
@@ -87,7 +87,7 @@ final class SiteFleet implements AutoCloseable {
         }
         if (traits.contains(Trait.PASSWORD)) {
             labels.merge("traefik.http.routers." + name + ".middlewares", name, (first, next) -> first + "," + next);
-            labels.put("traefik.http.middlewares." + name + ".basicauth.users", LoginServer.BASIC_USER);
+            labels.put("traefik.http.middlewares." + name + ".basicauth.users", AuthServer.BASIC_USER);
         }
         Container container = new Container(
                 name,
@@ -106,7 +106,8 @@ final class SiteFleet implements AutoCloseable {
 
     /** Gives each node a site that stays up, or overlapping outages would add up to the failure of a host. */
     void addHealthySites() {
-        fleet.nodes().forEach(node -> add(Visit.of(Sites.url("healthy-" + node)), Breakdown.nginx("/"), Set.of()));
+        fleet.nodes()
+                .forEach(node -> add(ClientRequest.of(Sites.url("healthy-" + node)), Breakdown.nginx("/"), Set.of()));
     }
 
     /** Counts round the nodes, from 0. */
@@ -136,7 +137,7 @@ final class SiteFleet implements AutoCloseable {
     /** A client tries the name's next address if a node takes no connection. */
     private BooleanSupplier frontDoor(Site site, FleetNode entry) {
         return () -> {
-            try (Visitor monitor = client()) {
+            try (FleetClient monitor = client()) {
                 FleetNode reached = off.contains(entry) ? node(fleet.nodes().indexOf(entry) + 1) : entry;
                 return zone.has(site.host())
                         && monitor.ask(reached, site.page()).status() == 200;
@@ -145,22 +146,22 @@ final class SiteFleet implements AutoCloseable {
     }
 
     void awaitServing(FleetNode node) {
-        try (Visitor client = client()) {
+        try (FleetClient client = client()) {
             sites.forEach(site -> Time.until(
                     () -> site.host() + " at " + node + ": " + client.ask(node, site.page()),
                     () -> client.ask(node, site.page()).status() == 200));
         }
     }
 
-    Visitor client() {
+    FleetClient client() {
         return fleet.newClient(Source.STRANGER);
     }
 
     /** Does the work while a client repeats each of those requests at that node. */
-    void visiting(FleetNode node, List<Visit> visits, Runnable work) {
+    void visiting(FleetNode node, List<ClientRequest> visits, Runnable work) {
         AtomicBoolean done = new AtomicBoolean();
         visits.forEach(visit -> Thread.startVirtualThread(() -> {
-            try (Visitor client = client()) {
+            try (FleetClient client = client()) {
                 while (!done.get()) {
                     client.ask(node, visit);
                     Time.pass(SECONDS_BETWEEN_VISITS);

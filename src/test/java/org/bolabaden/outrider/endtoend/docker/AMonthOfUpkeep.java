@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Connection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,7 +78,7 @@ class AMonthOfUpkeep {
         start(first, ManualSection.DATABASE.file());
         first.sh(DATA_AND_CHAT);
         both.forEach(node -> node.sh(WIKI.formatted("1", "wiki") + UP));
-        onlookers.visitAt(first, second);
+        onlookers.requestAt(first, second);
         awaitRelease("1");
         awaitWell();
         String phone = ManualSection.PHONE.file().replace("https://ntfy.sh/our-secret-topic", Onlookers.TOPIC);
@@ -132,10 +132,10 @@ class AMonthOfUpkeep {
     }
 
     private static void assertClientsGot(int status, String during) {
-        List<Answer> responses = onlookers.takeAnswers();
+        List<ClientResponse> responses = onlookers.takeAnswers();
         System.out.println("figure: " + during + ": "
-                + responses.stream().collect(Collectors.groupingBy(Answer::status, Collectors.counting())));
-        assertThat(responses).as(during).extracting(Answer::status).containsOnly(status);
+                + responses.stream().collect(Collectors.groupingBy(ClientResponse::status, Collectors.counting())));
+        assertThat(responses).as(during).extracting(ClientResponse::status).containsOnly(status);
     }
 
     /** The response's frame is as long as this masked one, which says "hi". */
@@ -201,7 +201,7 @@ class AMonthOfUpkeep {
     @Test
     @Order(5)
     void aPlannedRebootIsNoticedByNobody() {
-        onlookers.visitAt(first);
+        onlookers.requestAt(first);
         assertThat(type(second, 0, "outrider drain node2 --reason 'kernel update' --for 30m --wait"))
                 .contains("no session is left");
         second.sh("docker stop $(docker ps -q)");
@@ -213,7 +213,7 @@ class AMonthOfUpkeep {
                 () -> assertThat(nodes.hosts().get(second, "chat.example.org")).startsWith("200"));
         type(first, 0, "outrider undrain node2");
         awaitWell();
-        onlookers.visitAt(first, second);
+        onlookers.requestAt(first, second);
 
         assertClientsGot(200, "a planned reboot");
     }

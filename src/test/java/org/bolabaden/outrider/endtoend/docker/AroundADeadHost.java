@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.FloatingAddress;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterAll;
@@ -136,7 +136,8 @@ class AroundADeadHost {
             startKeepalived(node(number));
         }
         await().atMost(TIMEOUT).until(() -> holds(1));
-        traffic = hosts.visit(new Visits(ROUTER, List.of("https://" + WIKI), FloatingAddress.EVERY, false, 0, ""));
+        traffic = hosts.request(
+                new LoadRequests(ROUTER, List.of("https://" + WIKI), FloatingAddress.EVERY, false, 0, ""));
         floating = new FloatingAddress(traffic, AroundADeadHost::holds);
         floating.awaitServedBy(1);
 

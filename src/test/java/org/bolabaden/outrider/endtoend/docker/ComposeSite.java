@@ -28,7 +28,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
     private static final int MILLIS_APART = 100;
     private static final int IN_A_ROW = 15;
 
-    record Visit(long began, String door, String outcome) {
+    record SentRequest(long began, String door, String outcome) {
 
         boolean failed() {
             return !outcome.startsWith("200 served by");
@@ -36,7 +36,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
     }
 
     /** The requests from a command's start until the site had settled. */
-    record Run(List<Visit> visits) {
+    record Run(List<SentRequest> requests) {
 
         long lost(String door) {
             return failures(door).getCount();
@@ -51,16 +51,16 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
         /** Returns a line for each request that failed there, with its time and what it got. */
         List<String> losses(String door) {
             return failed(door)
-                    .map(visit -> Instant.ofEpochMilli(visit.began()) + " " + visit.outcome())
+                    .map(request -> Instant.ofEpochMilli(request.began()) + " " + request.outcome())
                     .toList();
         }
 
-        private Stream<Visit> failed(String door) {
-            return visits.stream().filter(visit -> visit.door().equals(door) && visit.failed());
+        private Stream<SentRequest> failed(String door) {
+            return requests.stream().filter(request -> request.door().equals(door) && request.failed());
         }
 
         private LongSummaryStatistics failures(String door) {
-            return failed(door).mapToLong(Visit::began).summaryStatistics();
+            return failed(door).mapToLong(SentRequest::began).summaryStatistics();
         }
     }
 
@@ -137,10 +137,10 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
             Files.createFile(stop);
             clients.onExit().join();
         }
-        List<Visit> all = visits();
+        List<SentRequest> all = requests();
         return IntStream.range(0, runs)
                 .mapToObj(run -> new Run(all.stream()
-                        .filter(visit -> visit.began() >= marks.get(run) && visit.began() < marks.get(run + 1))
+                        .filter(request -> request.began() >= marks.get(run) && request.began() < marks.get(run + 1))
                         .toList()))
                 .toList();
     }
@@ -152,19 +152,20 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> {
-                    List<Visit> newest = visits().reversed().stream()
-                            .filter(visit -> visit.began() >= from)
+                    List<SentRequest> newest = requests().reversed().stream()
+                            .filter(request -> request.began() >= from)
                             .toList();
                     return Stream.concat(doors().stream(), Stream.of(alone())).allMatch(door -> isSteady(door, newest));
                 });
         return System.currentTimeMillis();
     }
 
-    private boolean isSteady(String door, List<Visit> newest) {
+    private boolean isSteady(String door, List<SentRequest> newest) {
         String server = door.equals(doors().getFirst()) ? nodes.getFirst().name() : "";
         return newest.stream()
-                        .filter(visit -> visit.door().equals(door))
-                        .takeWhile(visit -> !visit.failed() && visit.outcome().endsWith(server))
+                        .filter(request -> request.door().equals(door))
+                        .takeWhile(request ->
+                                !request.failed() && request.outcome().endsWith(server))
                         .count()
                 >= IN_A_ROW;
     }
@@ -173,13 +174,13 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
         return hosts.directory().resolve(name() + ".visits");
     }
 
-    private List<Visit> visits() throws IOException {
+    private List<SentRequest> requests() throws IOException {
         String text = Files.readString(log());
         return text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
                 .map(line -> line.split(" ", 3))
-                .map(words -> new Visit(Long.parseLong(words[0]), words[1], words[2]))
-                .sorted(Comparator.comparingLong(Visit::began))
+                .map(words -> new SentRequest(Long.parseLong(words[0]), words[1], words[2]))
+                .sorted(Comparator.comparingLong(SentRequest::began))
                 .toList();
     }
 }

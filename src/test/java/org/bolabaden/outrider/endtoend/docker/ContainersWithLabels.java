@@ -185,7 +185,7 @@ class ContainersWithLabels {
 
     @Test
     @Order(4)
-    void eachNodeGetsItsCertificateByHttpThoughTheAuthorityAsksAnotherOne() {
+    void eachNodeGetsItsCertificateByHttpThoughTheCaAsksAnotherOne() {
         hosts.node(3).sh(hosts.container("deep", ".rule=Host(`beyond.wildcard.example.org`)"));
 
         everyNodeAnswers("served by deep\n200", "https://beyond.wildcard.example.org/");
@@ -209,13 +209,13 @@ class ContainersWithLabels {
     private static Scenario copies(String name, int rate, String title) throws IOException {
         Stream.of(1, 3).forEach(number -> hosts.node(number).sh(hosts.container(name)));
         everyNodeAnswers("served by " + name + "\n200", "https://" + name + ".example.org/");
-        hosts.visit(name + ".example.org", rate);
+        hosts.request(name + ".example.org", rate);
         return new Scenario(hosts, "labels: " + title);
     }
 
     private static void allWereServedBy(String name, Outcome outcome) {
         outcome.neverFailed(name + ".example.org");
-        assertThat(outcome.visits()).extracting(Request::server).containsOnly(name);
+        assertThat(outcome.sent()).extracting(Request::server).containsOnly(name);
     }
 
     @Test
@@ -227,7 +227,7 @@ class ContainersWithLabels {
                         .happens(() -> hosts.node(1)
                                 .sh(TraefikHosts.outrider() + " redeploy shop -- sh -c \"docker rm -f shop && "
                                         + hosts.container("shop") + "\""))
-                        .mended(() -> {}));
+                        .repaired(() -> {}));
     }
 
     @Test
@@ -239,7 +239,7 @@ class ContainersWithLabels {
                 copies("wiki", 500, "a container is drained and stopped")
                         .happens(() -> hosts.node(1)
                                 .sh(TraefikHosts.outrider() + " drain" + backend + " --wait && docker stop wiki"))
-                        .mended(() -> hosts.node(1)
+                        .repaired(() -> hosts.node(1)
                                 .sh("docker start wiki && " + TraefikHosts.outrider() + " undrain" + backend)));
     }
 
@@ -249,27 +249,27 @@ class ContainersWithLabels {
         Outcome outcome = copies("blog", 150, "a container is stopped without a word")
                 .happens(() -> hosts.node(1).sh("docker stop blog"))
                 .lasts(Duration.ofSeconds(11))
-                .mended(() -> hosts.node(1).sh("docker start blog"));
+                .repaired(() -> hosts.node(1).sh("docker start blog"));
 
         // At its own edge a label serves, and nothing of ours: there it fails until Docker has told Traefik.
-        List<Request> failed = outcome.visits().stream().filter(Request::failed).toList();
+        List<Request> failed = outcome.sent().stream().filter(Request::failed).toList();
         long dropped = failed.stream()
-                .filter(visit -> visit.address().equals(hosts.node(1).address()))
+                .filter(request -> request.address().equals(hosts.node(1).address()))
                 .mapToLong(Request::began)
                 .max()
                 .orElse(outcome.done());
         // Clients whose requests hang ask no more, so the label may last beyond the last failure, until the next
         // request there.
-        long goneBy = outcome.visits().stream()
-                .filter(visit -> visit.address().equals(hosts.node(1).address()) && visit.began() > dropped)
+        long goneBy = outcome.sent().stream()
+                .filter(request -> request.address().equals(hosts.node(1).address()) && request.began() > dropped)
                 .mapToLong(Request::began)
                 .min()
                 .orElse(dropped);
         assertThat(outcome.requests()).isPositive();
         assertThat(dropped).isLessThan(outcome.done() + 2_000);
         assertThat(failed)
-                .allMatch(visit -> visit.began() < Math.min(goneBy + 250, outcome.done() + 2_250))
-                .noneMatch(visit -> visit.address().equals(hosts.node(3).address()));
+                .allMatch(request -> request.began() < Math.min(goneBy + 250, outcome.done() + 2_250))
+                .noneMatch(request -> request.address().equals(hosts.node(3).address()));
     }
 
     @Test
@@ -295,7 +295,7 @@ class ContainersWithLabels {
                 copies("news", 50, "all Outriders are killed")
                         .happens(() -> hosts.all().forEach(node -> node.sh("kill -9 $(cat /run/outrider.pid)")))
                         .meanwhile(ContainersWithLabels::allAnswerEverywhere)
-                        .mended(() -> hosts.all().forEach(hosts::startOutrider)));
+                        .repaired(() -> hosts.all().forEach(hosts::startOutrider)));
     }
 
     @Test
@@ -319,7 +319,7 @@ class ContainersWithLabels {
                         .toString()
                         .contains("\"down\""))
                 .lasts(Duration.ofSeconds(12))
-                .mended(() -> {
+                .repaired(() -> {
                     hosts.stopClients();
                     dying.boot();
                     hosts.startOutrider(dying);
@@ -327,8 +327,8 @@ class ContainersWithLabels {
 
         // Until its checks have timed out, a node without the container hands some clients to the dead one.
         assertThat(outcome.lost())
-                .allMatch(visit -> visit.address().equals(hosts.node(2).address()))
-                .allMatch(visit -> visit.began()
+                .allMatch(request -> request.address().equals(hosts.node(2).address()))
+                .allMatch(request -> request.began()
                         < outcome.happened() + outcome.convergence().toMillis() + 2_000);
         allAnswerEverywhere();
     }

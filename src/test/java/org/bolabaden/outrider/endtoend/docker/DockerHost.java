@@ -2,12 +2,12 @@ package org.bolabaden.outrider.endtoend.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import org.bolabaden.outrider.acceptance.ClientEdge;
 import org.bolabaden.outrider.acceptance.PublicDns;
-import org.bolabaden.outrider.acceptance.VisitedEdge;
 import org.bolabaden.outrider.blackbox.Debian;
 
 /** A host with a Docker of its own, under a name and an address of the manual. */
-final class DockerHost implements VisitedEdge {
+final class DockerHost implements ClientEdge {
     // In seconds. One command upgrades three hosts, with what their clients leave of the processors.
     private static final int TIMEOUT = 1_500;
 

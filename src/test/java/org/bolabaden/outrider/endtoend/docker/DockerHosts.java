@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.DescribedResponses;
 import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
@@ -126,10 +126,10 @@ final class DockerHosts implements AutoCloseable {
      * Starts clients. Those who keep their connections skip requests on a busy machine; the others get the processors
      * first.
      */
-    Traffic visit(Visits visits) throws IOException {
-        Traffic traffic =
-                new Traffic(network, CLIENT, Files.createTempDirectory(directory, "visitors"), internet.root(), visits);
-        if (!visits.keeping()) {
+    Traffic request(LoadRequests requests) throws IOException {
+        Traffic traffic = new Traffic(
+                network, CLIENT, Files.createTempDirectory(directory, "visitors"), internet.root(), requests);
+        if (!requests.keeping()) {
             tool(30, "favour", String.valueOf(traffic.pid()));
         }
         return traffic;
@@ -158,9 +158,9 @@ final class DockerHosts implements AutoCloseable {
     }
 
     /** Asks a sidecar, and compares its response with this build's OpenAPI document unless other releases take part. */
-    Sidecar.Answer askApi(String address, String path) {
-        Sidecar.Answer response = network().get(CLIENT, "http://" + address + ":9180" + path, "application/json");
-        return otherReleases ? response : DescribedAnswers.checked("GET", path, response);
+    Sidecar.Response askApi(String address, String path) {
+        Sidecar.Response response = network().get(CLIENT, "http://" + address + ":9180" + path, "application/json");
+        return otherReleases ? response : DescribedResponses.checked("GET", path, response);
     }
 
     @Override

@@ -27,15 +27,15 @@ class EditedEntryPoints {
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> nodes.hosts().get(edited, SITE), said -> said.startsWith("200 "));
 
-            assertThat(whileVisited(
+            assertThat(whileRequested(
                             edited, "sed -i 's/^entryPoints:/&\\n  ssh:\\n    address: \":22\"/'" + FILE + INSTALL))
                     .contains("is held by sshd", "nothing was changed");
-            assertThat(whileVisited(edited, "sed -i 's/\":22\"/\":2222\"/'" + FILE + INSTALL))
+            assertThat(whileRequested(edited, "sed -i 's/\":22\"/\":2222\"/'" + FILE + INSTALL))
                     .contains("restart traefik")
                     .doesNotContain("FAILED");
-            assertThat(whileVisited(edited, INSTALL + " --entry-points http,https"))
+            assertThat(whileRequested(edited, INSTALL + " --entry-points http,https"))
                     .contains("of the container blog still names websecure", "nothing was changed");
-            assertThat(whileVisited(edited, "docker rm -f blog; " + INSTALL + " --entry-points http,https"))
+            assertThat(whileRequested(edited, "docker rm -f blog; " + INSTALL + " --entry-points http,https"))
                     .contains("restart traefik")
                     .doesNotContain("FAILED");
             assertThat(edited.sh("cd /etc/bolabaden; cat watcher.yaml traefik/dynamic/bolabaden.yaml"))
@@ -51,7 +51,7 @@ class EditedEntryPoints {
     }
 
     /** Returns what the script prints, and asserts that each request was served meanwhile. */
-    private static String whileVisited(DockerHost host, String script) {
+    private static String whileRequested(DockerHost host, String script) {
         String said = host.run("""
                 curl -sk -m 20 --noproxy '*' --rate 10/s --http1.1 -H 'Connection: close' --resolve %1$s:443:%2$s \\
                     -w '%%{stderr}%%{http_code}\\n' 'https://%1$s/?[1-6000]' >/dev/null 2>/run/statuses &

@@ -32,7 +32,7 @@ class FailuresOfThreeHosts {
     void threeHosts(Nodes nodes) throws Exception {
         this.nodes = nodes;
         nodes.three();
-        nodes.visitEvery(USUALLY);
+        nodes.requestEvery(USUALLY);
     }
 
     /** The site is on the first two nodes: whether everybody but that node itself has seen that it is gone there. */
@@ -48,7 +48,7 @@ class FailuresOfThreeHosts {
                 .happens(() -> node.sh(fault))
                 .settlesWhen(
                         () -> othersMiss(node) && !node.verdict(node + ":8080").equals("up"))
-                .mended(() -> node.sh(repair));
+                .repaired(() -> node.sh(repair));
     }
 
     // Before any backend is held for what befell it in the other tests.
@@ -60,7 +60,7 @@ class FailuresOfThreeHosts {
                 .sh("sed -i 's/^  restart: always$/&\\n  labels: {version: next}/' %s/helm-free-deploy/compose.yaml"
                         .formatted(nodes.checkout()));
 
-        nodes.visitEvery(IN_A_CROWD);
+        nodes.requestEvery(IN_A_CROWD);
         Outcome outcome = new Scenario(nodes, "upgrade.sh on all three hosts in turn")
                 .happens(() -> {
                     for (DockerHost node : nodes.three()) {
@@ -74,7 +74,7 @@ class FailuresOfThreeHosts {
                         nodes.awaitWell();
                     }
                 })
-                .mended(() -> {});
+                .repaired(() -> {});
 
         tellFailures(outcome);
         outcome.neverFailed(Nodes.SITE);
@@ -84,13 +84,13 @@ class FailuresOfThreeHosts {
     @Test
     @Order(2)
     void anyHostLosesItsPowerAndBoots() throws Exception {
-        nodes.visitEvery(IN_A_CROWD);
+        nodes.requestEvery(IN_A_CROWD);
         for (DockerHost node : nodes.three()) {
             Outcome outcome = new Scenario(nodes, "power fails at " + node + ", and it boots")
                     .happens(node::crash)
                     .settlesWhen(() -> othersMiss(node))
                     .lasts(Duration.ofSeconds(5))
-                    .mended(node::boot);
+                    .repaired(node::boot);
 
             tellFailures(outcome);
             outcome.lostNothingButOn(node, Nodes.SITE);
@@ -101,16 +101,16 @@ class FailuresOfThreeHosts {
     private static void tellFailures(Outcome outcome) {
         System.out.printf(
                 "failures: complete after %d ms, mended after %d ms%n",
-                outcome.done() - outcome.happened(), outcome.mended() - outcome.happened());
-        outcome.visits().stream()
+                outcome.done() - outcome.happened(), outcome.repaired() - outcome.happened());
+        outcome.sent().stream()
                 .filter(Request::failed)
-                .forEach(visit -> System.out.printf(
+                .forEach(request -> System.out.printf(
                         "failures: %+d ms, for %d ms: %s at %s: %s%n",
-                        visit.began() - outcome.happened(),
-                        visit.took(),
-                        visit.site(),
-                        visit.address(),
-                        visit.outcome()));
+                        request.began() - outcome.happened(),
+                        request.took(),
+                        request.site(),
+                        request.address(),
+                        request.outcome()));
     }
 
     @Test
@@ -140,7 +140,7 @@ class FailuresOfThreeHosts {
                     node.sh("docker rm -f www");
                     nodes.serveTheSite(node);
                 })
-                .mended(() -> {})
+                .repaired(() -> {})
                 .lostNothingOf(Nodes.SITE);
     }
 
@@ -162,12 +162,12 @@ class FailuresOfThreeHosts {
                     stops.add(Stop.of(other));
                 })
                 .settlesWhen(() -> othersMiss(other))
-                .mended(() -> other.sh("docker start www"));
+                .repaired(() -> other.sh("docker start www"));
 
         tellFailures(outcome);
         outcome.lostNothingOf(Nodes.SITE);
-        List<Request> failed = new ArrayList<>(outcome.visits());
-        failed.removeIf(visit -> visit.isWrite() || !visit.failed());
+        List<Request> failed = new ArrayList<>(outcome.sent());
+        failed.removeIf(request -> request.isWrite() || !request.failed());
         stops.forEach(
                 stop -> failed.stream().filter(stop::mayHaveCut).findFirst().ifPresent(failed::remove));
         assertThat(failed).as("failed, beyond one request for each stop").isEmpty();
@@ -185,8 +185,8 @@ class FailuresOfThreeHosts {
             return new Stop(began, System.currentTimeMillis());
         }
 
-        boolean mayHaveCut(Request visit) {
-            return visit.outcome().equals("502") && visit.ended() >= began && visit.began() <= ended;
+        boolean mayHaveCut(Request request) {
+            return request.outcome().equals("502") && request.ended() >= began && request.began() <= ended;
         }
     }
 
@@ -254,7 +254,7 @@ class FailuresOfThreeHosts {
             new Scenario(nodes, "crashed and started again by Docker: " + what)
                     .happens(() -> node.sh("kill -9 " + before))
                     .settlesWhen(() -> !List.of(before, "0\n").contains(node.sh(pid)))
-                    .mended(() -> {})
+                    .repaired(() -> {})
                     .lostNothingButAtTheEdgeOf(node, Nodes.SITE);
         }
     }
@@ -287,12 +287,12 @@ class FailuresOfThreeHosts {
 
         Outcome outcome = new Scenario(nodes, "Docker is restarted, and all its containers with it")
                 .happens(node::restartDocker)
-                .mended(() -> {})
+                .repaired(() -> {})
                 .lostNothingButAtTheEdgeOf(node, Nodes.SITE);
 
         // It takes so long that most of it counts as in flight.
-        assertThat(outcome.visits())
-                .filteredOn(visit -> !visit.isWrite() && visit.failed())
-                .allMatch(visit -> visit.address().equals(node.address()));
+        assertThat(outcome.sent())
+                .filteredOn(request -> !request.isWrite() && request.failed())
+                .allMatch(request -> request.address().equals(node.address()));
     }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.acceptance.NginxConfiguration;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
@@ -24,7 +24,7 @@ final class Internet implements AutoCloseable {
     // The first two are Traefik's resolvers, the third that of the hosts.
     private static final List<String> NAME_SERVERS = List.of("1.1.1.1", "8.8.8.8", "10.0.2.3");
 
-    private final Authority authority;
+    private final PebbleCa ca;
     private final PublishedRecords records;
     private final Path cloudflare;
     private final Path roots;
@@ -43,10 +43,10 @@ final class Internet implements AutoCloseable {
                         "acme-v02.api IN A " + PublicDns.ADDRESS,
                         "cloudflare.com",
                         "api IN A " + PublicDns.ADDRESS));
-        authority = new Authority(network, HOST, directory, VALIDITY);
+        ca = new PebbleCa(network, HOST, directory, VALIDITY);
         roots = Files.writeString(
                 directory.resolve("roots.pem"),
-                Files.readString(authority.root())
+                Files.readString(ca.root())
                         + Files.readString(Debian.cache().resolve("docker").resolve("internet.pem")));
         cloudflare = directory.resolve("cloudflare.sock");
         records = new PublishedRecords(network, dns, cloudflare);
@@ -103,7 +103,7 @@ final class Internet implements AutoCloseable {
 
     /** The root of the certificates that Let's Encrypt gives, which clients trust. */
     Path root() {
-        return authority.root();
+        return ca.root();
     }
 
     @Override

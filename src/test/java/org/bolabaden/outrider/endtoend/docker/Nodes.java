@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.acceptance.Cluster;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Report;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
@@ -160,13 +160,14 @@ final class Nodes implements Cluster, AutoCloseable {
     }
 
     /** Starts or restarts the traffic, with that time between requests. */
-    void visitEvery(Duration time) throws IOException {
+    void requestEvery(Duration time) throws IOException {
         if (traffic != null) {
             traffic.stop();
             // The next load generator numbers its writes from one again.
             redis(nodes.getFirst(), "DEL writes");
         }
-        traffic = hosts.visit(new Visits(Internet.DOMAIN, List.of("https://" + SITE), time, true, 6379, password()));
+        traffic = hosts.request(
+                new LoadRequests(Internet.DOMAIN, List.of("https://" + SITE), time, true, 6379, password()));
     }
 
     private String password() {
@@ -184,10 +185,10 @@ final class Nodes implements Cluster, AutoCloseable {
     }
 
     @Override
-    public long lostWrites(List<Request> visits) {
-        Set<String> missing = new TreeSet<>(visits.stream()
-                .filter(visit -> visit.isWrite() && !visit.failed())
-                .map(visit -> visit.asked().substring("redis:".length()))
+    public long lostWrites(List<Request> requests) {
+        Set<String> missing = new TreeSet<>(requests.stream()
+                .filter(request -> request.isWrite() && !request.failed())
+                .map(request -> request.asked().substring("redis:".length()))
                 .toList());
         redis(nodes.getFirst(), "ZRANGE writes 0 -1").lines().map(String::strip).forEach(missing::remove);
         return missing.size();

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
@@ -77,27 +77,27 @@ class OneCommandAHost {
 
     /** Does that while 500 requests a second come to the first three nodes, none of which may fail. */
     private static String underLoad(String title, Supplier<String> change) throws IOException {
-        Traffic traffic =
-                hosts.visit(new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(2), true, 0, ""));
+        Traffic traffic = hosts.request(
+                new LoadRequests(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(2), true, 0, ""));
         try {
             await().atMost(TIMEOUT).until(() -> traffic.since(0).size() > 2_000);
             long began = System.currentTimeMillis();
             String said = change.get();
             long ended = System.currentTimeMillis();
             await().atMost(TIMEOUT).until(() -> traffic.since(ended).size() > 2_000);
-            List<Request> visits = traffic.since(began);
+            List<Request> requests = traffic.since(began);
             System.out.printf(
                     "figure: %s: %.1f s, %d requests meanwhile, %d failed%n%s",
                     title,
                     (ended - began) / 1e3,
-                    visits.stream().filter(visit -> visit.began() < ended).count(),
-                    visits.stream().filter(Request::failed).count(),
+                    requests.stream().filter(request -> request.began() < ended).count(),
+                    requests.stream().filter(Request::failed).count(),
                     said);
-            assertThat(visits)
+            assertThat(requests)
                     .filteredOn(Request::failed)
                     .as("began at %d", began)
                     .isEmpty();
-            assertThat(visits).map(Request::address).contains("10.8.0.1", "10.8.0.2", "10.8.0.3");
+            assertThat(requests).map(Request::address).contains("10.8.0.1", "10.8.0.2", "10.8.0.3");
             return said;
         } finally {
             traffic.stop();

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Connection;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 
 /**
@@ -28,17 +28,17 @@ final class Onlookers implements AutoCloseable {
 
     private final NamespaceSockets sockets;
     private final WebServer phone;
-    private final Visitor client;
-    private final Visit page;
+    private final FleetClient client;
+    private final ClientRequest page;
     private final List<String> messages = new CopyOnWriteArrayList<>();
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<ClientResponse> answers = new ArrayList<>();
     private List<DockerHost> inDns = List.of();
     private volatile boolean closed;
 
     Onlookers(DockerHosts hosts, String url) throws IOException {
-        page = Visit.of(url);
+        page = ClientRequest.of(url);
         sockets = new NamespaceSockets(hosts.network().file(DockerHosts.CLIENT));
-        client = new Visitor(sockets, ADDRESS);
+        client = new FleetClient(sockets, ADDRESS);
         phone = new WebServer(sockets, 8090, (request, _) -> {
             messages.add(request.body());
             return HttpMessage.answer(
@@ -46,30 +46,30 @@ final class Onlookers implements AutoCloseable {
         });
         Thread.ofPlatform().daemon().start(() -> {
             while (!closed) {
-                visit();
+                request();
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             }
         });
     }
 
-    private synchronized void visit() {
+    private synchronized void request() {
         inDns.forEach(node -> answers.add(client.askAt(node.address(), page)));
     }
 
-    synchronized void visitAt(DockerHost... nodes) {
+    synchronized void requestAt(DockerHost... nodes) {
         inDns = List.of(nodes);
     }
 
     /** Asks once more, and returns all answers since the last call. */
-    synchronized List<Answer> takeAnswers() {
-        visit();
-        List<Answer> taken = List.copyOf(answers);
+    synchronized List<ClientResponse> takeAnswers() {
+        request();
+        List<ClientResponse> taken = List.copyOf(answers);
         answers.clear();
         return taken;
     }
 
     Connection openWebSocket(DockerHost node, String url) throws IOException {
-        Visit upgrade = OpenSessions.upgrade(url).with("Sec-WebSocket-Version", "13");
+        ClientRequest upgrade = OpenSessions.upgrade(url).with("Sec-WebSocket-Version", "13");
         Connection connection = client.connect(node.address(), upgrade);
         assertThat(connection.exchange(upgrade).status()).isEqualTo(101);
         return connection;

@@ -11,9 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.AfterEach;
@@ -162,27 +162,27 @@ class SmallHosts {
 
     /** Runs the step while 100 requests a second come, none of which may fail. */
     private String underLoad(String title, Supplier<String> step) throws IOException {
-        Traffic traffic = hosts.visit(
-                new Visits(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(10), true, 0, ""));
+        Traffic traffic = hosts.request(
+                new LoadRequests(Internet.DOMAIN, List.of("https://" + WIKI), Duration.ofMillis(10), true, 0, ""));
         try {
             await().atMost(TIMEOUT).until(() -> traffic.since(0).size() > 500);
             long began = System.currentTimeMillis();
             String said = step.get();
             long ended = System.currentTimeMillis();
             await().atMost(TIMEOUT).until(() -> traffic.since(ended).size() > 300);
-            List<Request> visits = traffic.since(began);
+            List<Request> requests = traffic.since(began);
             long meanwhile =
-                    visits.stream().filter(visit -> visit.began() < ended).count();
-            long[] times = visits.stream().mapToLong(Request::took).sorted().toArray();
+                    requests.stream().filter(request -> request.began() < ended).count();
+            long[] times = requests.stream().mapToLong(Request::took).sorted().toArray();
             System.out.printf(
                     "figure: %s: %d s, %d requests meanwhile, %d failed, 99 %% within %d ms, the slowest %d ms%n",
                     title,
                     (ended - began) / 1_000,
                     meanwhile,
-                    visits.stream().filter(Request::failed).count(),
+                    requests.stream().filter(Request::failed).count(),
                     times[times.length * 99 / 100],
                     times[times.length - 1]);
-            assertThat(visits).filteredOn(Request::failed).as(said).isEmpty();
+            assertThat(requests).filteredOn(Request::failed).as(said).isEmpty();
             assertThat(meanwhile * 1_000.0 / (ended - began))
                     .as("requests a second")
                     .isGreaterThan(95);

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.Cluster;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.acceptance.Report;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
@@ -210,9 +210,9 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     }
 
     /** From now on that site gets so many requests a second, by all nodes. */
-    void visit(String site, int rate) throws IOException {
+    void request(String site, int rate) throws IOException {
         stopClients();
-        traffic = hosts.visit(new Visits(
+        traffic = hosts.request(new LoadRequests(
                 Internet.DOMAIN,
                 List.of("https://" + site),
                 Duration.ofSeconds(1).dividedBy(rate),
@@ -251,7 +251,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     }
 
     @Override
-    public long lostWrites(List<Request> visits) {
+    public long lostWrites(List<Request> requests) {
         return 0;
     }
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.endtoend.docker.Shoppers.Request;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Connection;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,7 +101,7 @@ class UpdatesOfALoneContainer {
     }
 
     private static void write(String command) {
-        first.sh(FILES.formatted(++release, command, LoginServer.BASIC_USER));
+        first.sh(FILES.formatted(++release, command, AuthServer.BASIC_USER));
     }
 
     private static void eventually(Callable<Boolean> condition) {
@@ -207,7 +207,7 @@ class UpdatesOfALoneContainer {
                 .flatMap(node -> Stream.of(
                         curl(node, "/office", "-H", "X-Forwarded-For: 10.8.0.2"),
                         curl(node, "/admin"),
-                        curl(node, "/admin", "-H", "Authorization: " + LoginServer.BASIC_LOGIN)))
+                        curl(node, "/admin", "-H", "Authorization: " + AuthServer.BASIC_LOGIN)))
                 .toList();
 
         assertThat(responses)

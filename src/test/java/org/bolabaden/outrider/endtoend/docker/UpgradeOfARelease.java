@@ -66,16 +66,16 @@ class UpgradeOfARelease {
             List<String> before = three.stream().map(node -> node.sh(OWN_FILES)).toList();
             assertThat(three.getFirst().sh("outrider version")).contains("0.1.0");
             nodes.pull();
-            nodes.visitEvery(Duration.ofMillis(2));
+            nodes.requestEvery(Duration.ofMillis(2));
 
             Outcome outcome = new Scenario(nodes, "upgrade.sh from 151b60d on all three hosts in turn")
                     .happens(() -> three.forEach(node -> upgrade(nodes, node)))
-                    .mended(() -> {});
+                    .repaired(() -> {});
 
             System.out.printf(
                     "figure: upgrade from 151b60d: %d requests and writes, failed: %s%n",
-                    outcome.visits().size(),
-                    outcome.visits().stream().filter(Request::failed).toList());
+                    outcome.sent().size(),
+                    outcome.sent().stream().filter(Request::failed).toList());
             outcome.neverFailed(Nodes.SITE);
             assertThat(outcome.lostWrites()).as("acknowledged writes lost").isZero();
             assertThat(three).map(node -> node.sh(OWN_FILES)).isEqualTo(before);
@@ -87,7 +87,7 @@ class UpgradeOfARelease {
                     .allSatisfy(node -> assertThat(node.sh("outrider version; docker ps"))
                             .doesNotContain("0.1.0", "docker-filter"));
 
-            nodes.visitEvery(Duration.ofMillis(50));
+            nodes.requestEvery(Duration.ofMillis(50));
             asksForDiscoveryAndTheRegistryOfPeers(nodes, three);
         }
     }

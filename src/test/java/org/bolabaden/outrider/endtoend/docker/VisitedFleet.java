@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ final class VisitedFleet implements AutoCloseable {
         start(node(2), "blog");
         awaitWell();
         await().atMost(TIMEOUT).until(() -> redis(node(3), 6379, "SET greeting hello"), said -> said.contains("OK"));
-        traffic = hosts.visit(new Visits(
+        traffic = hosts.request(new LoadRequests(
                 Internet.DOMAIN, List.of("https://" + WIKI, "https://" + BLOG), Duration.ofMillis(10), false, 0, ""));
         await().atMost(TIMEOUT).until(() -> requestsSince(0).size() > 500);
     }

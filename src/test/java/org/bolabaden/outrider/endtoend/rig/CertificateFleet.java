@@ -21,7 +21,7 @@ public final class CertificateFleet implements AutoCloseable {
     public final FleetNode alder;
     public final FleetNode birch;
     public final FleetNode cedar;
-    public final TestAuthority authority;
+    public final TestAuthority ca;
     public final List<TestAuthority.Issued> issued = new ArrayList<>();
 
     public CertificateFleet(Path directory) throws IOException {
@@ -29,7 +29,7 @@ public final class CertificateFleet implements AutoCloseable {
         alder = fleet.node(1);
         birch = fleet.node(2);
         cedar = fleet.node(3);
-        authority = new TestAuthority(directory.resolve("public-authority"));
+        ca = new TestAuthority(directory.resolve("public-authority"));
         // A check that times out on a busy machine would fail requests, whatever the certificates do.
         fleet.services("http: {%s: {check: {type: tcp, interval: 10s, timeout: 8s}, backends: ['127.0.0.1:%d']}}"
                 .formatted(SHOP, EchoApplication.PORT));
@@ -39,7 +39,7 @@ public final class CertificateFleet implements AutoCloseable {
             node.outrider()
                     .set("certificates", "{import_dir: %s}".formatted(imports))
                     .set("traefik", "{https_entrypoint: websecure}")
-                    .set("discovery", "{ca_file: %s}".formatted(authority.root()))
+                    .set("discovery", "{ca_file: %s}".formatted(ca.root()))
                     .set("peers", "{token_file: %s, interval: 500ms}".formatted(fleet.peersToken()));
         }
         birch.outrider()
@@ -54,7 +54,7 @@ public final class CertificateFleet implements AutoCloseable {
 
     /** Puts a certificate that is newer than all before into that node's directory, as lego does. */
     public TestAuthority.Issued renewAt(FleetNode node) throws IOException {
-        TestAuthority.Issued next = authority.issue(SHOP);
+        TestAuthority.Issued next = ca.issue(SHOP);
         issued.add(next);
         node.write("import/shop.crt", next.fullChain());
         node.write("import/shop.key", next.key());
@@ -63,8 +63,8 @@ public final class CertificateFleet implements AutoCloseable {
 
     /** The fingerprint of the certificate that a new client gets there. */
     public String shownBy(FleetNode node) throws IOException {
-        try (Visitor client = fleet.newClient(Source.STRANGER)) {
-            return client.fingerprintAt(node.publicAddress(), Visit.of("https://" + SHOP + "/"));
+        try (FleetClient client = fleet.newClient(Source.STRANGER)) {
+            return client.fingerprintAt(node.publicAddress(), ClientRequest.of("https://" + SHOP + "/"));
         }
     }
 

@@ -27,19 +27,19 @@ public final class Connection implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
 
-    public Connection(NamespaceSockets sockets, String from, String to, Visit visit) throws IOException {
-        this(sockets, from, to, visit, TlsContexts.WITHOUT_CERTIFICATE);
+    public Connection(NamespaceSockets sockets, String from, String to, ClientRequest request) throws IOException {
+        this(sockets, from, to, request, TlsContexts.WITHOUT_CERTIFICATE);
     }
 
-    public Connection(NamespaceSockets sockets, String from, String to, Visit visit, SSLSocketFactory tls)
+    public Connection(NamespaceSockets sockets, String from, String to, ClientRequest request, SSLSocketFactory tls)
             throws IOException {
         plain = sockets.client().socket();
         try {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.bind(new InetSocketAddress(from, 0));
-            plain.connect(new InetSocketAddress(to, visit.port()), TIMEOUT_MILLIS);
-            socket = visit.tls() ? secured(plain, visit, tls) : plain;
+            plain.connect(new InetSocketAddress(to, request.port()), TIMEOUT_MILLIS);
+            socket = request.tls() ? secured(plain, request, tls) : plain;
             in = new BufferedInputStream(socket.getInputStream(), 2048);
         } catch (IOException failed) {
             plain.close();
@@ -53,10 +53,11 @@ public final class Connection implements AutoCloseable {
         return this;
     }
 
-    public Answer exchange(Visit visit) throws IOException {
-        visit.message().writeTo(socket.getOutputStream());
-        HttpMessage response = HttpMessage.readFrom(in, visit.method().equals("HEAD"));
-        return new Answer(Integer.parseInt(response.firstLine().split(" ", 3)[1]), response.headers(), response.body());
+    public ClientResponse exchange(ClientRequest request) throws IOException {
+        request.message().writeTo(socket.getOutputStream());
+        HttpMessage response = HttpMessage.readFrom(in, request.method().equals("HEAD"));
+        return new ClientResponse(
+                Integer.parseInt(response.firstLine().split(" ", 3)[1]), response.headers(), response.body());
     }
 
     /** SHA-256 of the certificate that the server showed. */
@@ -76,10 +77,10 @@ public final class Connection implements AutoCloseable {
         return in.readNBytes(bytes.length);
     }
 
-    private static Socket secured(Socket plain, Visit visit, SSLSocketFactory tls) throws IOException {
-        SSLSocket socket = (SSLSocket) tls.createSocket(plain, visit.host(), visit.port(), true);
+    private static Socket secured(Socket plain, ClientRequest request, SSLSocketFactory tls) throws IOException {
+        SSLSocket socket = (SSLSocket) tls.createSocket(plain, request.host(), request.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
-        parameters.setServerNames(List.of(new SNIHostName(visit.host())));
+        parameters.setServerNames(List.of(new SNIHostName(request.host())));
         // With two groups the JDK computes two keys for each handshake. Without its C2 compiler, P-256 costs nine times
         // this one.
         parameters.setNamedGroups(new String[] {"x25519"});

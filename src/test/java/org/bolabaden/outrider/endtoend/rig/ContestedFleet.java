@@ -141,8 +141,9 @@ public final class ContestedFleet {
 
     /** Asks on several connections, since a pool would give one of them to the other copy. */
     private String answers(FleetNode node, String wanted) {
-        Visit visit = Visit.of(wanted.matches("\\d+") ? "http://example.org:" + wanted + "/" : Sites.url(wanted));
-        return Stream.generate(() -> PassedSites.ask(fleet, Source.LAN, node, visit))
+        ClientRequest request =
+                ClientRequest.of(wanted.matches("\\d+") ? "http://example.org:" + wanted + "/" : Sites.url(wanted));
+        return Stream.generate(() -> PassthroughSites.ask(fleet, Source.LAN, node, request))
                 .limit(3)
                 .map(response -> response.reachedContainer() ? response.seen("node") : "status " + response.status())
                 .distinct()

@@ -17,7 +17,7 @@ public final class Crowd implements AutoCloseable {
     private volatile boolean stopped;
 
     /** One client's response, and the {@code System.nanoTime()} of the request. */
-    public record Seen(long asked, Answer response) {}
+    public record Seen(long asked, ClientResponse response) {}
 
     /** They ask that node for the URLs in turn, and leave after two seconds without a response. */
     public Crowd(Fleet fleet, FleetNode node, Duration pace, String... urls) {
@@ -25,14 +25,14 @@ public final class Crowd implements AutoCloseable {
     }
 
     public Crowd(Fleet fleet, FleetNode node, Duration pace, Duration timeout, String... urls) {
-        Visitor client = fleet.newClient(Source.STRANGER);
+        FleetClient client = fleet.newClient(Source.STRANGER);
         X509TrustManager trust = fleet.trust();
         Thread.startVirtualThread(() -> {
             for (int sent = 0; !stopped && sent < MAX_REQUESTS; sent++) {
-                Visit visit = Visit.of(urls[sent % urls.length]);
+                ClientRequest request = ClientRequest.of(urls[sent % urls.length]);
                 long asked = System.nanoTime();
                 Thread.startVirtualThread(
-                        () -> add(new Seen(asked, client.askOnce(node.publicAddress(), visit, timeout, trust))));
+                        () -> add(new Seen(asked, client.askOnce(node.publicAddress(), request, timeout, trust))));
                 LockSupport.parkNanos(pace.toNanos());
             }
         });
@@ -48,7 +48,7 @@ public final class Crowd implements AutoCloseable {
     }
 
     /** The last so many responses. */
-    public synchronized List<Answer> latest(int count) {
+    public synchronized List<ClientResponse> latest(int count) {
         return seen.subList(Math.max(0, seen.size() - count), seen.size()).stream()
                 .map(Seen::response)
                 .toList();

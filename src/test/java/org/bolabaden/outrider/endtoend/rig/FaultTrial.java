@@ -16,17 +16,17 @@ public final class FaultTrial implements AutoCloseable {
 
     private final WatchedFleet watched;
     private final Map<FleetNode, List<Crowd>> crowds = new LinkedHashMap<>();
-    private final Map<FleetNode, VerdictLog> verdicts = new LinkedHashMap<>();
+    private final Map<FleetNode, OverviewLog> overviews = new LinkedHashMap<>();
     private final Runnable end;
     private final long began;
 
     /** A client who was not served by a node that said "All is well". */
-    public record Untruth(Duration afterTheFault, FleetNode node, Answer response) {}
+    public record Untruth(Duration afterTheFault, FleetNode node, ClientResponse response) {}
 
     public FaultTrial(WatchedFleet watched, GeneratedFault fault) {
         this.watched = watched;
         for (FleetNode node : watched.fleet().nodes()) {
-            verdicts.put(node, new VerdictLog(node));
+            overviews.put(node, new OverviewLog(node));
             crowds.put(
                     node,
                     List.of(
@@ -49,7 +49,7 @@ public final class FaultTrial implements AutoCloseable {
     public Optional<Untruth> lastUntruth() {
         return crowds.keySet().stream()
                 .flatMap(node -> failures(node)
-                        .filter(seen -> verdicts.get(node).saidWellAt(seen.asked()))
+                        .filter(seen -> overviews.get(node).saidWellAt(seen.asked()))
                         .map(seen -> new Untruth(Duration.ofNanos(seen.asked() - began), node, seen.response())))
                 .max(Comparator.comparing(Untruth::afterTheFault));
     }
@@ -62,7 +62,7 @@ public final class FaultTrial implements AutoCloseable {
 
     /** Returns each node's current headline. */
     public String headlines() {
-        return verdicts.keySet().stream()
+        return overviews.keySet().stream()
                 .map(node -> node + ": " + Reports.headline(node))
                 .collect(Collectors.joining(" | "));
     }
@@ -78,7 +78,7 @@ public final class FaultTrial implements AutoCloseable {
             watched.awaitWell();
         } finally {
             crowds.values().forEach(some -> some.forEach(Crowd::close));
-            verdicts.values().forEach(VerdictLog::close);
+            overviews.values().forEach(OverviewLog::close);
         }
     }
 }

@@ -48,7 +48,7 @@ public final class Fleet implements AutoCloseable {
     private final List<FleetNode> hosts = new ArrayList<>();
     private final List<FleetNode> nodes;
     private final NamespaceSockets clientSockets;
-    private final Map<Source, Visitor> clients = new EnumMap<>(Source.class);
+    private final Map<Source, FleetClient> clients = new EnumMap<>(Source.class);
     private final Thread closeAtExit = new Thread(this::stopAll);
     private Pki.Issued certificate;
     private SSLSocketFactory certified;
@@ -205,13 +205,13 @@ public final class Fleet implements AutoCloseable {
     }
 
     /** The fleet's client from there. */
-    public Visitor client(Source source) {
+    public FleetClient client(Source source) {
         return clients.computeIfAbsent(source, this::newClient);
     }
 
     /** A further client, for another thread; the test closes it. */
-    public Visitor newClient(Source source) {
-        return new Visitor(clientSockets, source.address(), this::certified);
+    public FleetClient newClient(Source source) {
+        return new FleetClient(clientSockets, source.address(), this::certified);
     }
 
     /** TLS with a certificate of the fleet's CA, for clients and for containers. */
@@ -240,7 +240,7 @@ public final class Fleet implements AutoCloseable {
 
     /** Trusts the fleet's CA alone. */
     public X509TrustManager trust() {
-        return (X509TrustManager) PemFiles.authorities(pki.authority())[0];
+        return (X509TrustManager) PemFiles.cas(pki.ca())[0];
     }
 
     public Path servicesFile() {
@@ -277,7 +277,7 @@ public final class Fleet implements AutoCloseable {
         if (!Runtime.getRuntime().removeShutdownHook(closeAtExit)) {
             return;
         }
-        clients.values().forEach(Visitor::close);
+        clients.values().forEach(FleetClient::close);
         clientSockets.close();
         stopAll();
     }

@@ -52,7 +52,7 @@ public final class FleetNode {
         sockets = new NamespaceSockets(network.file(name));
         applications = new EchoApplication(name);
         serve(EchoApplication.PORT, applications);
-        serve(LoginServer.PORT, new LoginServer());
+        serve(AuthServer.PORT, new AuthServer());
         traefik = new NodeTraefik(this);
         haproxy = new NodeHaproxy(this);
         outrider = new NodeOutrider(this, fleet);
@@ -102,7 +102,7 @@ public final class FleetNode {
                         write(file, text);
                     }
                 });
-        installed = Optional.of(installer.install(this, all, fleet.pki().authority()));
+        installed = Optional.of(installer.install(this, all, fleet.pki().ca()));
         network.ip(name, "addr add " + ContainerScript.HOST_GATEWAY + "/32 dev lo");
         if (!installer.orders()) {
             Departures.orderNothing(installed().watcher());
@@ -206,8 +206,8 @@ public final class FleetNode {
     }
 
     /** A client on the node itself, such as a tunnel at 127.0.0.1; the test closes it. */
-    public Visitor client(String source) {
-        return new Visitor(sockets, source);
+    public FleetClient client(String source) {
+        return new FleetClient(sockets, source);
     }
 
     /** Gives Traefik a file that stands in for containers' labels. */

@@ -37,7 +37,7 @@ public final class FleetPhone {
     public FleetPhone(FleetNode host) {
         address = host.privateAddress();
         host.serve(PORT, (request, _) -> {
-            JsonNode message = new Sidecar.Answer(200, "", request.body()).json();
+            JsonNode message = new Sidecar.Response(200, "", request.body()).json();
             received.add(new Received(
                     Instant.now(),
                     message.path("topic").asText(),

@@ -53,10 +53,10 @@ public final class FleetPrometheus {
      */
     public List<JsonNode> ask(String query, Instant at) throws IOException {
         String filled = query.replace("$__rate_interval", "20s").replaceAll("\\$(node|service|master)", ".*");
-        try (Visitor local = host.client("127.0.0.1")) {
-            Answer response = local.askAt(
+        try (FleetClient local = host.client("127.0.0.1")) {
+            ClientResponse response = local.askAt(
                     "127.0.0.1",
-                    Visit.of("http://localhost:9090/api/v1/query?time=" + at + "&query="
+                    ClientRequest.of("http://localhost:9090/api/v1/query?time=" + at + "&query="
                             + URLEncoder.encode(filled, UTF_8)));
             assertThat(response.status()).as(filled + ": " + response).isEqualTo(200);
             return JSON.readTree(response.body())

@@ -90,7 +90,7 @@ public final class GrpcEcho implements AutoCloseable {
                     .eventLoopGroup(threads)
                     .overrideAuthority("grpc.example.org")
                     .sslContext(GrpcSslContexts.forClient()
-                            .trustManager(fleet.pki().authority().toFile())
+                            .trustManager(fleet.pki().ca().toFile())
                             .build())
                     .build());
             return channels.getLast();

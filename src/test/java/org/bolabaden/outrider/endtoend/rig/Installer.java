@@ -15,7 +15,7 @@ import org.bolabaden.outrider.deployment.Bootstrapped;
  */
 public final class Installer {
     /** An address in the fleet's own network, so that no test can ask a public CA. */
-    private static final String AUTHORITY = "https://10.99.0.53:14000/dir";
+    private static final String CA = "https://10.99.0.53:14000/dir";
 
     private final Map<String, String> secrets = Map.of(
             "PEERS_TOKEN", "7c0f6b1e-52d4-4a39-9e86-b3d1f04a27c5",
@@ -39,8 +39,8 @@ public final class Installer {
     }
 
     /** The fleet orders its certificates from the test's Pebble at 10.99.0.53, whose roots are in that file. */
-    public Installer ordering(Path authorityRoots) {
-        roots = Optional.of(authorityRoots);
+    public Installer ordering(Path caRoots) {
+        roots = Optional.of(caRoots);
         return this;
     }
 
@@ -53,8 +53,8 @@ public final class Installer {
     }
 
     /** Runs the script for one of those hosts, with the host's directory as its root. */
-    public InstalledNode install(FleetNode host, List<FleetNode> all, Path fleetsAuthority) {
-        Path trusted = roots.orElse(fleetsAuthority);
+    public InstalledNode install(FleetNode host, List<FleetNode> all, Path fleetsCa) {
+        Path trusted = roots.orElse(fleetsCa);
         String nodes = all.stream()
                 .map(node -> names.apply(node) + "=" + addresses.apply(node))
                 .collect(Collectors.joining(" "));
@@ -64,7 +64,7 @@ public final class Installer {
                 "--name=" + names.apply(host),
                 "--address=" + addresses.apply(host),
                 "--nodes=" + nodes,
-                "--authority=" + AUTHORITY));
+                "--authority=" + CA));
         words.addAll(options);
         Bootstrapped.trusting(trusted, host.directory(), secrets, words);
         return new InstalledNode(host, ComposeServices.of(names.apply(host), addresses.apply(host)), trusted);

@@ -26,24 +26,24 @@ public final class KeptLoad implements AutoCloseable {
     private final long began = System.nanoTime();
     private volatile boolean stopped;
 
-    public KeptLoad(Fleet fleet, Visit visit, FleetNode... nodes) {
+    public KeptLoad(Fleet fleet, ClientRequest request, FleetNode... nodes) {
         for (FleetNode node : nodes) {
             for (int number = 0; number < CLIENTS; number++) {
                 long first = began + number * PACE / CLIENTS;
-                Visitor client = fleet.newClient(Source.STRANGER);
-                clients.execute(() -> visit(client, node, visit, first));
+                FleetClient client = fleet.newClient(Source.STRANGER);
+                clients.execute(() -> request(client, node, request, first));
             }
         }
     }
 
     /** A client that is late catches up, so that a stall does not lower the rate. */
-    private void visit(Visitor client, FleetNode node, Visit visit, long first) {
+    private void request(FleetClient client, FleetNode node, ClientRequest request, long first) {
         long due = first;
         while (!stopped && System.nanoTime() - began < LONGEST) {
-            try (Connection connection = client.connect(node.publicAddress(), visit)) {
+            try (Connection connection = client.connect(node.publicAddress(), request)) {
                 for (int sent = 0; sent < PER_CONNECTION; sent++, due += PACE) {
                     LockSupport.parkNanos(due - System.nanoTime());
-                    Answer response = connection.exchange(visit);
+                    ClientResponse response = connection.exchange(request);
                     if (response.status() != 200) {
                         failures.add(node + ": " + response);
                     }

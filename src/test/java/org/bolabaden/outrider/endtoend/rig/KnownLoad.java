@@ -25,15 +25,15 @@ public final class KnownLoad implements AutoCloseable {
     }
 
     /** Starts one client at each node. A client that is late catches up. */
-    public void add(String service, Source source, Visit visit) {
+    public void add(String service, Source source, ClientRequest request) {
         for (FleetNode node : fleet.nodes()) {
-            Visitor client = fleet.newClient(source);
+            FleetClient client = fleet.newClient(source);
             clients.execute(() -> {
                 long first = System.nanoTime();
                 for (int sent = 0; sent < MAX && !stopped; sent++) {
                     LockSupport.parkNanos(first + sent * PACE - System.nanoTime());
                     long began = System.nanoTime();
-                    if (client.ask(node, visit).status() != 0) {
+                    if (client.ask(node, request).status() != 0) {
                         answered.add(new Answered(service, Instant.now(), Duration.ofNanos(System.nanoTime() - began)));
                     }
                 }

@@ -18,19 +18,19 @@ public final class LoopbackNetwork implements AutoCloseable {
     private final List<WebServer> servers = new ArrayList<>();
 
     /** A client who comes from that address of 127.0.0.0/8. The caller closes it. */
-    public Visitor client(String from) {
-        return new Visitor(sockets, from);
+    public FleetClient client(String from) {
+        return new FleetClient(sockets, from);
     }
 
     /**
-     * The port of the application of that name, which is started at the first call. {@link Answer#seen} reads its
-     * responses.
+     * The port of the application of that name, which is started at the first call. {@link ClientResponse#seen} reads
+     * its responses.
      */
     public int application(String name) {
         return ports.computeIfAbsent(name, _ -> serve((request, _) -> echo(name, request)));
     }
 
-    /** Starts any other server, such as a {@link LoginServer}, and returns its port. */
+    /** Starts any other server, such as a {@link AuthServer}, and returns its port. */
     public int serve(WebServer.Handler handler) {
         int port = FreePorts.next();
         try {

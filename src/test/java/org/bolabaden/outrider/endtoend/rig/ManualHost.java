@@ -66,7 +66,7 @@ public final class ManualHost {
     /** The command as a script for bash, with this host's /etc/bolabaden in place of the machine's. */
     String script(String command) {
         // A path that already leads to another host's directory has no blank before it.
-        return SHELL.formatted(node.directory(), fleet.pki().authority())
+        return SHELL.formatted(node.directory(), fleet.pki().ca())
                 + command.replace(" " + InstalledNode.ETC, " " + etc());
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Artefact;
-import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.DescribedResponses;
 import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
@@ -34,7 +34,7 @@ public final class NodeOutrider extends Daemon {
         watcher.put("state_dir", node.directory().resolve("state").toString());
         watcher.put("api", "{listen: '%s:%d'}".formatted(node.privateAddress(), API_PORT));
         watcher.put("peers", "{token_file: %s}".formatted(fleet.peersToken()));
-        watcher.put("discovery", "{ca_file: %s}".formatted(fleet.pki().authority()));
+        watcher.put("discovery", "{ca_file: %s}".formatted(fleet.pki().ca()));
         set("templates", "[%s]".formatted(traefikTemplate()));
     }
 
@@ -113,27 +113,27 @@ public final class NodeOutrider extends Daemon {
     }
 
     /** Sends a GET request to the API from the node itself. The status is 0 while the API does not listen. */
-    public Answer get(String path) {
-        try (Visitor local = node().client(node().privateAddress())) {
+    public ClientResponse get(String path) {
+        try (FleetClient local = node().client(node().privateAddress())) {
             return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
         }
     }
 
     /** Fails if the OpenAPI document does not describe this answer of the API, unless another release runs. */
-    Answer checked(Visit visit, Answer response) {
+    ClientResponse checked(ClientRequest request, ClientResponse response) {
         if (runsThisBuild) {
-            DescribedAnswers.checked(
-                    visit.method(),
-                    visit.path(),
-                    new Sidecar.Answer(response.status(), response.headers().get("content-type"), response.body()));
+            DescribedResponses.checked(
+                    request.method(),
+                    request.path(),
+                    new Sidecar.Response(response.status(), response.headers().get("content-type"), response.body()));
         }
         return response;
     }
 
     /** Like {@link #get}, parsed as JSON. Returns an empty object while the API does not listen. */
     public JsonNode json(String path) {
-        Answer response = get(path);
-        return new Sidecar.Answer(response.status(), "", response.status() == 0 ? "{}" : response.body()).json();
+        ClientResponse response = get(path);
+        return new Sidecar.Response(response.status(), "", response.status() == 0 ? "{}" : response.body()).json();
     }
 
     boolean drivesHaproxy() {

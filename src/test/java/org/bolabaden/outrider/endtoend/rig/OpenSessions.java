@@ -17,7 +17,7 @@ public final class OpenSessions implements AutoCloseable {
     public OpenSessions(Fleet fleet, String... sites) throws IOException {
         for (FleetNode node : fleet.nodes()) {
             for (String site : sites) {
-                Visit upgrade = upgrade(Sites.url(site) + EchoApplication.WEBSOCKET);
+                ClientRequest upgrade = upgrade(Sites.url(site) + EchoApplication.WEBSOCKET);
                 Connection connection = fleet.client(Source.LAN).connect(node.privateAddress(), upgrade);
                 connections.put(site + " at " + node.name(), connection);
                 assertThat(connection.exchange(upgrade).status())
@@ -27,8 +27,8 @@ public final class OpenSessions implements AutoCloseable {
         }
     }
 
-    public static Visit upgrade(String url) {
-        return Visit.of(url)
+    public static ClientRequest upgrade(String url) {
+        return ClientRequest.of(url)
                 .with("Connection", "Upgrade")
                 .with("Upgrade", "websocket")
                 .with("Sec-WebSocket-Key", "b3V0cmlkZXIncyBub25jZQ==");

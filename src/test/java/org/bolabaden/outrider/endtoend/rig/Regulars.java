@@ -18,13 +18,13 @@ public final class Regulars implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopped;
 
-    public Regulars(int count, Supplier<String> visit) {
+    public Regulars(int count, Supplier<String> request) {
         for (int one = 0; one < count; one++) {
             Duration late = Duration.ofMillis(37L * one);
             threads.add(Thread.startVirtualThread(() -> {
                 QueuedApplication.sleep(late);
                 while (!stopped && !deadline.hasPassed()) {
-                    add(visit.get());
+                    add(request.get());
                     QueuedApplication.sleep(Duration.ofMillis(10));
                 }
             }));

@@ -16,13 +16,13 @@ public interface Remedy {
             .as("labels and commands to type in: %s", printed)
             .isPositive();
 
-    void follow(MistakenOwner owner, String printed);
+    void follow(ErringOwner owner, String printed);
 
     /**
      * Does what the text describes in words that match the pattern, and then orders a certificate again if the text
      * says so.
      */
-    static Remedy described(String pattern, BiConsumer<MistakenOwner, MatchResult> action) {
+    static Remedy described(String pattern, BiConsumer<ErringOwner, MatchResult> action) {
         return (owner, printed) -> {
             assertThat(printed).containsPattern(pattern);
             action.accept(owner, matches(pattern, printed).getFirst());
@@ -30,7 +30,7 @@ public interface Remedy {
         };
     }
 
-    private static int type(MistakenOwner owner, String printed) {
+    private static int type(ErringOwner owner, String printed) {
         Map<String, Consumer<MatchResult>> phrases = Map.of(
                 "Set the label '([^=']+)=([^']*)'",
                 found -> owner.relabel(labels -> labels.put(found.group(1), found.group(2))),
@@ -53,7 +53,7 @@ public interface Remedy {
         return typed;
     }
 
-    private static void renew(MistakenOwner owner, String printed) {
+    private static void renew(ErringOwner owner, String printed) {
         matches("'outrider (certificates --renew [^']+)'", printed)
                 .forEach(command -> owner.node().outrider().run(command.group(1).split(" ", -1)));
     }

@@ -63,7 +63,7 @@ public final class Reports {
      */
     public static void awaitClientsAddress(Fleet fleet, FleetNode node, String url) {
         eventually(() -> {
-            Answer response = fleet.client(Source.STRANGER).ask(node, url);
+            ClientResponse response = fleet.client(Source.STRANGER).ask(node, url);
             assertThat(response.seen("x-forwarded-for"))
                     .as(() -> url + " at " + node + ": " + response + ", by "
                             + discovered(node).path("hops"))

@@ -91,10 +91,13 @@ public final class WatchedFleet implements AutoCloseable {
 
     /** Waits until every node serves every site, and says that all is well. */
     public void awaitWell() {
-        Visitor client = fleet.newClient(Source.STRANGER);
+        FleetClient client = fleet.newClient(Source.STRANGER);
         Reports.eventually(() -> fleet.nodes().forEach(node -> {
             SITES.forEach(site -> assertThat(client.askOnce(
-                                    node.publicAddress(), Visit.of(site.url()), Duration.ofSeconds(10), fleet.trust())
+                                    node.publicAddress(),
+                                    ClientRequest.of(site.url()),
+                                    Duration.ofSeconds(10),
+                                    fleet.trust())
                             .status())
                     .as("%s at %s", site, node)
                     .isEqualTo(200));

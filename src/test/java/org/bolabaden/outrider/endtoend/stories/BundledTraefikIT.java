@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.acceptance.PublicDns;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
@@ -84,7 +84,7 @@ class BundledTraefikIT {
                         "traefik.http.middlewares.buffered.buffering.memResponseBodyBytes=16");
         node.traefik().start();
 
-        Answer response = served("shop");
+        ClientResponse response = served("shop");
 
         assertThat(response.seen("x-listed")).isEqualTo("passed");
         assertThat(response.seen("x-own")).isEqualTo("passed");
@@ -122,7 +122,7 @@ class BundledTraefikIT {
         assertThat(served("media").body()).as("the address that Traefik asked").isEqualTo("127.0.0.1");
     }
 
-    private Answer served(String name) {
+    private ClientResponse served(String name) {
         try {
             return fleet.client(Source.STRANGER).awaitStatus(200, node, "https://" + name + ".example.org/");
         } catch (ConditionTimeoutException never) {

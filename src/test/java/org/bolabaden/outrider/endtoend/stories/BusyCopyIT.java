@@ -8,17 +8,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.BusySites;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Regulars;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,10 +49,10 @@ class BusyCopyIT {
             fleet.start();
             Reports.awaitHop(alder, fleet.node(2), "proxy");
             BusySites.awaitCopies(alder, "shop", 2);
-            Visitor client = fleet.client(Source.STRANGER);
+            FleetClient client = fleet.client(Source.STRANGER);
             assertThat(client.awaitStatus(200, alder, SHOP).seen("node")).isEqualTo("alder");
 
-            Regulars peak = new Regulars(8, () -> visit(fleet));
+            Regulars peak = new Regulars(8, () -> request(fleet));
             try {
                 eventually(() -> assertThat(peak.latest(20)).containsOnly(served("alder", "1"), served("birch", "1")));
                 assertThat(Stream.generate(() -> fleet.client(Source.CDN).ask(alder, SHOP))
@@ -66,12 +66,12 @@ class BusyCopyIT {
                 peak.finish();
             }
 
-            assertThat(Stream.generate(() -> visit(fleet)).limit(4))
+            assertThat(Stream.generate(() -> request(fleet)).limit(4))
                     .as("the idle copy gets every request")
                     .allMatch(response -> response.startsWith("alder "));
             await().atMost(Daemon.TIMEOUT)
                     .pollInterval(Duration.ofSeconds(2))
-                    .untilAsserted(() -> assertThat(visit(fleet)).isEqualTo(served("alder", "")));
+                    .untilAsserted(() -> assertThat(request(fleet)).isEqualTo(served("alder", "")));
             assertThat(alder.outrider().json("/api/v1/events?limit=200").findValuesAsText("event"))
                     .containsSubsequence("spillover_started", "spillover_ended");
             assertThat(peak.all()).isSubsetOf(served("alder", ""), served("alder", "1"), served("birch", "1"));
@@ -82,9 +82,9 @@ class BusyCopyIT {
         return node + " " + Source.STRANGER.address() + " " + hops;
     }
 
-    private static String visit(Fleet fleet) {
-        Answer response = fleet.client(Source.STRANGER)
-                .askOnce(fleet.node(1).publicAddress(), Visit.of(SHOP), Daemon.TIMEOUT, fleet.trust());
+    private static String request(Fleet fleet) {
+        ClientResponse response = fleet.client(Source.STRANGER)
+                .askOnce(fleet.node(1).publicAddress(), ClientRequest.of(SHOP), Daemon.TIMEOUT, fleet.trust());
         return response.status() == 200
                 ? response.seen("node") + " " + response.seen("x-real-ip") + " " + response.seen("x-outrider-hop")
                 : response.toString();

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.NodeHaproxy;
 import org.bolabaden.outrider.endtoend.rig.QueuedApplication;
 import org.bolabaden.outrider.endtoend.rig.Regulars;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,14 +96,14 @@ class BusyPoolsIT {
     }
 
     private Regulars clients(int count, Edge edge, String site) {
-        ThreadLocal<Visitor> own = ThreadLocal.withInitial(this::newClient);
+        ThreadLocal<FleetClient> own = ThreadLocal.withInitial(this::newClient);
         crowds.add(new Regulars(
                 count,
                 () -> own.get().ask(fleet.node(1), edge.url.formatted(site)).body()));
         return crowds.getLast();
     }
 
-    private synchronized Visitor newClient() {
+    private synchronized FleetClient newClient() {
         return fleet.newClient(Source.STRANGER);
     }
 

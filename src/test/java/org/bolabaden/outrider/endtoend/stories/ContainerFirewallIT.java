@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
@@ -22,8 +24,6 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.TlsContexts;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,8 +120,8 @@ class ContainerFirewallIT {
 
     /** The client's address as birch's shop sees it, when the container claims the office's in a header. */
     private static String headerClaimAt(String address) {
-        try (Visitor inside = new Visitor(container, ADDRESS)) {
-            return inside.askAt(address, Visit.of(Sites.url("shop")).with("X-Forwarded-For", OFFICE))
+        try (FleetClient inside = new FleetClient(container, ADDRESS)) {
+            return inside.askAt(address, ClientRequest.of(Sites.url("shop")).with("X-Forwarded-For", OFFICE))
                     .seen("x-forwarded-for");
         }
     }
@@ -142,8 +142,8 @@ class ContainerFirewallIT {
         assertThat(claimAt(birch.publicAddress())).contains(" 403");
         assertThat(headerClaimAt(birch.publicAddress())).isEqualTo(alder.publicAddress());
         assertThat(claimAt(alder.privateAddress())).contains(" 403");
-        try (Visitor inside = new Visitor(container, ADDRESS)) {
-            Visit shop = Visit.of(Sites.url("shop"));
+        try (FleetClient inside = new FleetClient(container, ADDRESS)) {
+            ClientRequest shop = ClientRequest.of(Sites.url("shop"));
             assertThat(inside.askAt(birch.privateAddress(), shop).container()).isEqualTo("shop");
             assertThat(inside.askAt(birch.publicAddress(), shop).container()).isEqualTo("shop");
             assertThat(inside.askAt(alder.publicAddress(), shop).container()).isEqualTo("shop");

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EmptyQueries;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
@@ -28,7 +29,6 @@ import org.bolabaden.outrider.endtoend.rig.KnownLoad;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -80,8 +80,8 @@ class CountedRequestsIT {
         Reports.awaitClientsAddress(fleet, other, Sites.url("docs"));
         eventually(() -> assertThat(prometheus.ask("up == 1", Instant.now())).hasSize(2));
         load = new KnownLoad(fleet);
-        SITES.forEach(site -> load.add(host(site), Source.STRANGER, Visit.of(Sites.url(site) + "page")));
-        load.add("stream", Source.LAN, Visit.of("http://stream:7000/").with("Connection", "close"));
+        SITES.forEach(site -> load.add(host(site), Source.STRANGER, ClientRequest.of(Sites.url(site) + "page")));
+        load.add("stream", Source.LAN, ClientRequest.of("http://stream:7000/").with("Connection", "close"));
     }
 
     private static void runApplications() {
@@ -151,7 +151,7 @@ class CountedRequestsIT {
                 .sum();
     }
 
-    private static void visit(FleetNode node, String site, int times, int status) {
+    private static void request(FleetNode node, String site, int times, int status) {
         for (int i = 0; i < times; i++) {
             assertThat(fleet.client(Source.STRANGER).ask(node, Sites.url(site)).status())
                     .isEqualTo(status);
@@ -161,7 +161,7 @@ class CountedRequestsIT {
     @Test
     @Order(1)
     void theOwnersClientsAndThoseOfTheProxyHopCountOnceInTheMetricsAndTheApi() {
-        fleet.nodes().forEach(node -> visit(node, "news", 30, 200));
+        fleet.nodes().forEach(node -> request(node, "news", 30, 200));
 
         // The start has asked each node once more. A check from before the first reading may be taken for such a
         // request.
@@ -283,7 +283,7 @@ class CountedRequestsIT {
         other.haproxy().kill();
         Reports.awaitHop(other, owner, "headers");
         fleet.client(Source.STRANGER).awaitStatus(200, other, Sites.url("news"));
-        visit(other, "news", 29, 200);
+        request(other, "news", 29, 200);
         eventually(() -> assertThat(requests("news") - before).isBetween(30L, 32L));
         // Two nodes have checked this site every two seconds all the time. The start's clients count too.
         assertThat(requests("docs") - load.total(host("docs"))).isBetween(0L, 12L);
@@ -310,7 +310,7 @@ class CountedRequestsIT {
 
         owner.traefik().start();
         fleet.client(Source.STRANGER).awaitStatus(200, owner, Sites.url("news"));
-        visit(owner, "news", 39, 200);
+        request(owner, "news", 39, 200);
         eventually(() -> assertThat(requests("news") - served).isBetween(48L, 54L));
     }
 }

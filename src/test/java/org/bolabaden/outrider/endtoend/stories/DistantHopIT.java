@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Curl;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
@@ -39,7 +39,8 @@ class DistantHopIT {
             Path copy = directory.resolve("copy");
             long began = System.nanoTime();
 
-            Answer response = Curl.ask(fleet, other.publicAddress(), "large", "--http1.1", "-o", copy.toString());
+            ClientResponse response =
+                    Curl.ask(fleet, other.publicAddress(), "large", "--http1.1", "-o", copy.toString());
 
             assertThat(Duration.ofNanos(System.nanoTime() - began))
                     .isLessThan(ROUND_TRIP.multipliedBy(WINDOWS * 2 / 3));

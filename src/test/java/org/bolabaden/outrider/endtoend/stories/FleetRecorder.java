@@ -11,17 +11,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.FleetWithCa;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
@@ -49,7 +49,7 @@ class FleetRecorder {
                 forward_auth: {url: 'http://127.0.0.1:%2$d/'}
                 check: {type: tcp}
                 backends: ['alder:%1$d']
-            """.formatted(EchoApplication.PORT, LoginServer.PORT);
+            """.formatted(EchoApplication.PORT, AuthServer.PORT);
 
     private final String commit = System.getProperty("outrider.record-release", "");
     private final Path record = Released.release(commit).resolve("fleet");
@@ -89,7 +89,7 @@ class FleetRecorder {
                 "internet",
                 root,
                 Map.of("example.net", "shop IN A 10.99.0.11\nlost IN A " + PublicDns.ADDRESS));
-        Authority pebble = new Authority(fleet.network(), "internet", root, Duration.ofDays(45));
+        PebbleCa pebble = new PebbleCa(fleet.network(), "internet", root, Duration.ofDays(45));
         Files.copy(pebble.own(), root.resolve("acme-ca.pem"));
         TestAuthority vendor = new TestAuthority(root.resolve("vendor"));
         Files.copy(vendor.root(), root.resolve("nodes-ca.pem"));
@@ -115,7 +115,7 @@ class FleetRecorder {
                             "certificates",
                             "{email: admin@example.org, directory: '%s', ca_file: %s/acme-ca.pem, import_dir: %s}"
                                     .formatted(
-                                            FleetWithAuthority.DIRECTORY,
+                                            FleetWithCa.DIRECTORY,
                                             root,
                                             Files.createDirectory(
                                                     node.directory().resolve("import"))));
@@ -128,7 +128,7 @@ class FleetRecorder {
                 .traefik()
                 .settings(
                         "api: {}\ncertificatesResolvers: {own: {acme: {caServer: '%s', storage: acme.json, httpChallenge: {entryPoint: web}}}}"
-                                .formatted(FleetWithAuthority.DIRECTORY));
+                                .formatted(FleetWithCa.DIRECTORY));
         fleet.node(3).outrider().unset("certificates");
         fleet.node(3)
                 .label(
@@ -194,8 +194,8 @@ class FleetRecorder {
         Sites.publish(birch, "wiki");
         Sites.publish(birch, "films");
         Sites.publish(cedar, "maps");
-        PassedSites.publish(alder, "store");
-        PassedSites.publish(birch, "vault");
+        PassthroughSites.publish(alder, "store");
+        PassthroughSites.publish(birch, "vault");
         birch.label("own", """
                 http:
                   middlewares: {login: %s}
@@ -213,8 +213,8 @@ class FleetRecorder {
         Files.copy(cedar.dynamic().resolve("outrider-acme.yaml"), during.resolve("outrider-acme.yaml"));
         Reports.awaitClientsAddress(fleet, birch, Sites.url("books"));
         fleet.client(Source.STRANGER).awaitStatus(200, birch, Sites.url("maps"));
-        PassedSites.awaitServed(fleet, birch, "store", alder);
-        PassedSites.awaitServed(fleet, alder, "vault", birch);
+        PassthroughSites.awaitServed(fleet, birch, "store", alder);
+        PassthroughSites.awaitServed(fleet, alder, "vault", birch);
         alder.write("etc/sites/shops.yaml", SITES + "# An edit that travels.\n");
         assertThat(alder.outrider()
                         .run(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.MoodyApplication;
@@ -68,7 +68,7 @@ class FrontDoorIT {
     }
 
     private static String trusting() {
-        return "{timeout: 5s, front_door: {ca_file: %s}}".formatted(fleet.pki().authority());
+        return "{timeout: 5s, front_door: {ca_file: %s}}".formatted(fleet.pki().ca());
     }
 
     /** Their checks only connect, so that the application gets no request at rest. */
@@ -85,7 +85,7 @@ class FrontDoorIT {
         fleet.certify("*.example.org");
         node.outrider().set("health_checks", trusting());
         eventually(() -> assertThat(Reports.headline(node)).isEqualTo("All is well"));
-        eventually(() -> assertThat(visit(SHOP).body()).isEqualTo("shop"));
+        eventually(() -> assertThat(request(SHOP).body()).isEqualTo("shop"));
     }
 
     @AfterAll
@@ -95,7 +95,7 @@ class FrontDoorIT {
         }
     }
 
-    private static Answer visit(String url) {
+    private static ClientResponse request(String url) {
         return fleet.client(Source.STRANGER).ask(node, url);
     }
 
@@ -111,7 +111,7 @@ class FrontDoorIT {
         fleet.services(services("shop", "blog"));
 
         awaitCause("blog.example.org has no router in Traefik", "broken.yaml", "correct or remove it");
-        assertThat(visit("https://blog.example.org/").body()).isNotEqualTo("shop");
+        assertThat(request("https://blog.example.org/").body()).isNotEqualTo("shop");
         assertThat(node.outrider().log()).contains("front_door_failed");
 
         node.unlabel("broken");
@@ -123,7 +123,7 @@ class FrontDoorIT {
         fleet.services(services("shop").replace("check:", "middlewares: [gone@docker], check:"));
 
         awaitCause("a router that Traefik has disabled", "gone@docker");
-        assertThat(visit(SHOP).body()).isNotEqualTo("shop");
+        assertThat(request(SHOP).body()).isNotEqualTo("shop");
     }
 
     @Test
@@ -141,7 +141,7 @@ class FrontDoorIT {
     }
 
     @Test
-    void anUnknownAuthorityIsReportedUntilItIsNamed() {
+    void anUnknownCaIsReportedUntilItIsNamed() {
         node.outrider().set("health_checks", "{timeout: 5s}");
 
         awaitCause("shop.example.org has an untrusted certificate", "that Traefik shows", "front_door.ca_file");
@@ -163,6 +163,6 @@ class FrontDoorIT {
                 """.formatted(node.service("parked")));
 
         awaitCause("shop.example.org has a conflicting catch-all router", "parked@file", "priority: 1");
-        assertThat(visit(SHOP).container()).isEqualTo("parked");
+        assertThat(request(SHOP).container()).isEqualTo("parked");
     }
 }

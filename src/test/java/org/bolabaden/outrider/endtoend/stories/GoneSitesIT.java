@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,7 +74,7 @@ class GoneSitesIT {
      * clients.
      */
     static void assertHandsOverToAStaleNode(Fleet fleet, FleetNode owner, FleetNode other) {
-        Visitor stranger = fleet.client(Source.STRANGER);
+        FleetClient stranger = fleet.client(Source.STRANGER);
         String url = Sites.url("ledger");
         for (FleetNode node : List.of(owner, other)) {
             eventually(() -> assertThat(node.outrider()
@@ -96,10 +96,10 @@ class GoneSitesIT {
     /** Expects the node to answer 503 for a dead node's site, and soon without another attempt to connect. */
     static void assertAnswersAtOnce(Fleet fleet, FleetNode node, String site) {
         eventually(() -> assertThat(node.outrider().rendered()).content().contains(site + ".example.org:dead"));
-        Visitor stranger = fleet.client(Source.STRANGER);
+        FleetClient stranger = fleet.client(Source.STRANGER);
         eventually(() -> {
             long start = System.nanoTime();
-            for (int visit = 0; visit < 10; visit++) {
+            for (int request = 0; request < 10; request++) {
                 assertThat(stranger.ask(node, Sites.url(site)).status()).isEqualTo(503);
             }
             // Ten attempts to connect would take five seconds.
@@ -136,10 +136,11 @@ class GoneSitesIT {
                         .doesNotContain("outrider_service_healthy_backends{service=\"preview.example.org\"}");
             });
         }
-        try (Visitor peer = owner.client(owner.privateAddress())) {
+        try (FleetClient peer = owner.client(owner.privateAddress())) {
             String url = "http://%s:%d/api/v1/gone/shop.example.org"
                     .formatted(other.privateAddress(), NodeOutrider.API_PORT);
-            assertThat(peer.ask(other, Visit.of(url).by("DELETE")).status()).isEqualTo(401);
+            assertThat(peer.ask(other, ClientRequest.of(url).by("DELETE")).status())
+                    .isEqualTo(401);
         }
         assertThat(other.outrider().run("forget", "blog.example.org").text())
                 .contains("these can be forgotten: shop.example.org");

@@ -13,19 +13,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.PatientSocket;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Connection;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
@@ -47,7 +47,7 @@ class HeldRequestsIT {
     private Fleet fleet;
 
     private final List<String> posts = new CopyOnWriteArrayList<>();
-    private final List<CompletableFuture<Answer>> sent = new ArrayList<>();
+    private final List<CompletableFuture<ClientResponse>> sent = new ArrayList<>();
     private FleetNode alder;
     private List<String> labels;
 
@@ -79,7 +79,8 @@ class HeldRequestsIT {
     private void start() {
         fleet.start();
         fleet.nodes().forEach(node -> {
-            fleet.client(Source.LAN).awaitStatus(200, node, Visit.of(URL).loggedIn());
+            fleet.client(Source.LAN)
+                    .awaitStatus(200, node, ClientRequest.of(URL).loggedIn());
             awaitShop(node, 1);
         });
     }
@@ -112,14 +113,14 @@ class HeldRequestsIT {
                         SHOP);
     }
 
-    private void send(Source from, FleetNode node, Visit visit) {
+    private void send(Source from, FleetNode node, ClientRequest request) {
         sent.add(CompletableFuture.supplyAsync(
                 () -> {
                     String address = from == Source.LAN ? node.privateAddress() : node.publicAddress();
-                    try (Connection connection = fleet.client(from).connect(address, visit)) {
-                        return connection.waitingUpTo(Daemon.TIMEOUT).exchange(visit);
+                    try (Connection connection = fleet.client(from).connect(address, request)) {
+                        return connection.waitingUpTo(Daemon.TIMEOUT).exchange(request);
                     } catch (IOException failed) {
-                        return new Answer(0, Map.of(), failed.toString());
+                        return new ClientResponse(0, Map.of(), failed.toString());
                     }
                 },
                 Thread::startVirtualThread));
@@ -127,35 +128,37 @@ class HeldRequestsIT {
 
     private void postAtEachNode() {
         fleet.nodes()
-                .forEach(node ->
-                        send(Source.STRANGER, node, Visit.of(URL + node.name()).by("POST")));
+                .forEach(node -> send(
+                        Source.STRANGER,
+                        node,
+                        ClientRequest.of(URL + node.name()).by("POST")));
     }
 
-    private List<Answer> answers() {
+    private List<ClientResponse> answers() {
         return sent.stream().map(CompletableFuture::join).toList();
     }
 
     private void assertEachPostArrivedOnce(Pki.Programs.Ended ended) {
         assertThat(ended.exit()).as(ended.text()).isZero();
-        assertThat(answers()).extracting(Answer::status).containsOnly(200);
+        assertThat(answers()).extracting(ClientResponse::status).containsOnly(200);
         assertThat(posts)
                 .containsExactlyInAnyOrderElementsOf(
                         fleet.nodes().stream().map(node -> "/" + node.name()).toList());
     }
 
     @Test
-    void heldRequestsMeetTheSitesGuardsWithTheirOwnAddressAndArriveOnce() throws IOException {
+    void heldRequestsMeetTheSitesAccessRulesWithTheirOwnAddressAndArriveOnce() throws IOException {
         install(
                 2,
                 "outrider.copies=single",
                 "traefik.http.routers.shop.middlewares=office,login",
                 "traefik.http.middlewares.office.ipallowlist.sourcerange=" + Fleet.PRIVATE_NETWORK + ",127.0.0.1",
-                "traefik.http.middlewares.login.basicauth.users=" + LoginServer.BASIC_USER);
+                "traefik.http.middlewares.login.basicauth.users=" + AuthServer.BASIC_USER);
         start();
 
         Pki.Programs.Ended ended = redeploy(() -> {
             for (FleetNode node : fleet.nodes()) {
-                Visit post = Visit.of(URL + node.name()).by("POST");
+                ClientRequest post = ClientRequest.of(URL + node.name()).by("POST");
                 send(Source.LAN, node, post.loggedIn());
                 send(Source.LAN, node, post);
                 send(Source.STRANGER, node, post.loggedIn().with("X-Forwarded-For", Source.LAN.address()));
@@ -164,10 +167,10 @@ class HeldRequestsIT {
 
         assertThat(ended.text()).contains("its requests wait for up to 2m", "6 requests waited, the longest for ");
         assertThat(ended.exit()).as(ended.text()).isZero();
-        assertThat(answers()).extracting(Answer::status).containsExactly(200, 401, 403, 200, 401, 403);
+        assertThat(answers()).extracting(ClientResponse::status).containsExactly(200, 401, 403, 200, 401, 403);
         assertThat(answers())
                 .filteredOn(response -> response.status() == 200)
-                .extracting(Answer::body)
+                .extracting(ClientResponse::body)
                 .containsOnly(Source.LAN.address());
         assertThat(posts).containsExactlyInAnyOrder("/alder", "/birch");
     }
@@ -221,7 +224,7 @@ class HeldRequestsIT {
         Reports.awaitHop(birch, alder, "proxy");
 
         assertEachPostArrivedOnce(redeploy(this::postAtEachNode));
-        try (SteadyVisitors clients = new SteadyVisitors(fleet).at(alder, URL).at(birch, URL)) {
+        try (SteadyClients clients = new SteadyClients(fleet).at(alder, URL).at(birch, URL)) {
             clients.awaitRounds(20);
             assertThat(clients.failures()).isEmpty();
         }

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
@@ -120,7 +120,8 @@ class HoldersIT {
         for (FleetNode node : fleet.nodes()) {
             for (String url : application.urls()) {
                 Reports.eventually(() -> assertThat(Stream.concat(
-                                        Stream.generate(() -> PassedSites.ask(fleet, Source.LAN, node, Visit.of(url)))
+                                        Stream.generate(() -> PassthroughSites.ask(
+                                                        fleet, Source.LAN, node, ClientRequest.of(url)))
                                                 .limit(3),
                                         Stream.of(fleet.client(Source.LAN).ask(node, application.atPort())))
                                 .map(response -> response.reachedContainer() ? response.seen("node") : NO_CONTAINER))
@@ -139,8 +140,8 @@ class HoldersIT {
                         .contains("WebSockets of ledger-site.example.org at this node can outlast")
                         .doesNotContain("WebSockets of ledger.example.org", "connections to ledger-passed");
                 assertThat(node.haproxy().rendered()).content().contains("ledger.example.org:websockets");
-                Answer upgraded =
-                        PassedSites.ask(fleet, Source.STRANGER, node, OpenSessions.upgrade(Sites.url("ledger")));
+                ClientResponse upgraded =
+                        PassthroughSites.ask(fleet, Source.STRANGER, node, OpenSessions.upgrade(Sites.url("ledger")));
                 assertThat(List.of(
                                 upgraded.seen("node"),
                                 upgraded.seen("x-outrider-hop"),
@@ -171,10 +172,10 @@ class HoldersIT {
     private static String tcpRouters(FleetNode node) throws IOException {
         String key = Files.readString(node.dynamic().resolve("bolabaden-api.yaml"))
                 .replaceFirst("(?s).*(Bearer [0-9a-f]{48}).*", "$1");
-        try (Visitor local = node.client("127.0.0.1")) {
+        try (FleetClient local = node.client("127.0.0.1")) {
             return local.askAt(
                             "127.0.0.1",
-                            Visit.of("http://localhost:8082/api/tcp/routers?search=ledger")
+                            ClientRequest.of("http://localhost:8082/api/tcp/routers?search=ledger")
                                     .with("Authorization", key))
                     .body();
         }
@@ -223,8 +224,8 @@ class HoldersIT {
         firstLedger.close();
         awaitAnswers(LEDGER, "alder");
         for (FleetNode node : fleet.nodes()) {
-            Visit direct =
-                    Visit.of(Sites.url("ledger-site")).with("Host", "ledger-site." + node.name() + ".example.org");
+            ClientRequest direct = ClientRequest.of(Sites.url("ledger-site"))
+                    .with("Host", "ledger-site." + node.name() + ".example.org");
             Reports.eventually(
                     () -> assertThat(fleet.client(Source.LAN).ask(node, direct).seen("node"))
                             .isEqualTo("alder"));
@@ -367,7 +368,7 @@ class HoldersIT {
     }
 
     private static String notesAt(FleetNode node) {
-        Answer response = PassedSites.ask(fleet, Source.LAN, node, Visit.of(Sites.url("notes")));
+        ClientResponse response = PassthroughSites.ask(fleet, Source.LAN, node, ClientRequest.of(Sites.url("notes")));
         return response.reachedContainer() ? response.seen("node") : NO_CONTAINER;
     }
 
@@ -390,6 +391,7 @@ class HoldersIT {
     }
 
     private static boolean isServed(FleetNode node, String url) {
-        return PassedSites.ask(fleet, Source.LAN, node, Visit.of(url)).reachedContainer();
+        return PassthroughSites.ask(fleet, Source.LAN, node, ClientRequest.of(url))
+                .reachedContainer();
     }
 }

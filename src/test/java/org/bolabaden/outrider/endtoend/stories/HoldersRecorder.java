@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.ContestedFleet;
@@ -69,10 +69,10 @@ class HoldersRecorder {
     private void install(Fleet fleet) throws IOException {
         fleet.network().host("internet", 53);
         new PublicDns(fleet.network(), "internet", directory, Map.of("example.net", "www IN A 10.99.0.11"));
-        Authority pebble = new Authority(fleet.network(), "internet", directory, VALIDITY);
+        PebbleCa pebble = new PebbleCa(fleet.network(), "internet", directory, VALIDITY);
         Path roots = Files.writeString(
                 directory.resolve("roots.pem"),
-                Files.readString(pebble.roots()) + Files.readString(fleet.pki().authority()));
+                Files.readString(pebble.roots()) + Files.readString(fleet.pki().ca()));
         fleet.nodes().forEach(node -> node.write("etc/resolv.conf", "nameserver " + PublicDns.ADDRESS + "\n"));
         fleet.install(new Installer().ordering(roots)).certify(fleet.certificate());
         fleet.nodes().forEach(node -> node.outrider().program(ReleasedProgram.command(commit)));

@@ -8,18 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.endtoend.rig.ContainerMistakes;
+import org.bolabaden.outrider.endtoend.rig.ContainerErrors;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.ErringOwner;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LabelMistakes;
-import org.bolabaden.outrider.endtoend.rig.Mistake;
-import org.bolabaden.outrider.endtoend.rig.MistakeTrial;
-import org.bolabaden.outrider.endtoend.rig.MistakenOwner;
+import org.bolabaden.outrider.endtoend.rig.LabelUserErrors;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
-import org.bolabaden.outrider.endtoend.rig.WrongAnswers;
+import org.bolabaden.outrider.endtoend.rig.UserError;
+import org.bolabaden.outrider.endtoend.rig.UserErrorTrial;
+import org.bolabaden.outrider.endtoend.rig.WrongResponses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +35,7 @@ class InstalledFleetIT {
             owner.docker().run("shop", "traefik.http.routers.shop.rule=Host(`shop.example.org`)");
             fleet.start();
 
-            Visitor stranger = fleet.client(Source.STRANGER);
+            FleetClient stranger = fleet.client(Source.STRANGER);
             assertThat(stranger.awaitStatus(200, other, SHOP).seen("node")).isEqualTo(owner.name());
             await().atMost(Daemon.TIMEOUT)
                     .pollInSameThread()
@@ -45,8 +45,8 @@ class InstalledFleetIT {
             assertConfined(owner);
             assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain(directory.toString());
 
-            assertErrorsAreNamedAndMended(fleet);
-            new WrongAnswers(fleet, owner, other).assertNoneIsWell();
+            assertErrorsAreNamedAndFixed(fleet);
+            new WrongResponses(fleet, owner, other).assertNoneIsWell();
             assertANewContainerIsSeenAfterALiveRestore(fleet);
             assertALoginAtOnlyOneEntryPointIsReported(other, owner);
 
@@ -62,11 +62,11 @@ class InstalledFleetIT {
         }
     }
 
-    private static void assertALoginAtOnlyOneEntryPointIsReported(FleetNode guarded, FleetNode open) {
-        guarded.label("gate", "http: {middlewares: {gate: {basicAuth: {users: ['ann:x']}}}}");
-        guarded.installed().traefikYml().add("entryPoints: {websecure: {http: {middlewares: [gate@file]}}}");
-        guarded.traefik().kill();
-        guarded.traefik().start();
+    private static void assertALoginAtOnlyOneEntryPointIsReported(FleetNode protectedNode, FleetNode open) {
+        protectedNode.label("gate", "http: {middlewares: {gate: {basicAuth: {users: ['ann:x']}}}}");
+        protectedNode.installed().traefikYml().add("entryPoints: {websecure: {http: {middlewares: [gate@file]}}}");
+        protectedNode.traefik().kill();
+        protectedNode.traefik().start();
 
         Reports.eventually(
                 () -> assertThat(Reports.overview(open).path("causes").toString())
@@ -74,12 +74,12 @@ class InstalledFleetIT {
     }
 
     /** Three of the errors of {@link LongMistakes}, without its limit of time. */
-    private static void assertErrorsAreNamedAndMended(Fleet fleet) {
-        MistakeTrial trial = new MistakeTrial(fleet, fleet.trust(), Daemon.TIMEOUT);
-        for (Mistake error :
-                List.of(LabelMistakes.ENTRY_POINT, LabelMistakes.MISSING_KEY, ContainerMistakes.PUBLISHED_PORT)) {
-            try (MistakenOwner owner = new MistakenOwner(fleet, Optional.empty(), error.name())) {
-                MistakeTrial.Outcome outcome = trial.run(error, owner);
+    private static void assertErrorsAreNamedAndFixed(Fleet fleet) {
+        UserErrorTrial trial = new UserErrorTrial(fleet, fleet.trust(), Daemon.TIMEOUT);
+        for (UserError error :
+                List.of(LabelUserErrors.ENTRY_POINT, LabelUserErrors.MISSING_KEY, ContainerErrors.PUBLISHED_PORT)) {
+            try (ErringOwner owner = new ErringOwner(fleet, Optional.empty(), error.name())) {
+                UserErrorTrial.Outcome outcome = trial.run(error, owner);
                 assertThat(outcome.mended())
                         .as("%s: %s", error.name(), outcome.told())
                         .isPresent();

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,7 +77,7 @@ class InstalledHopsIT {
                         "traefik.http.routers.ledger.middlewares=one");
     }
 
-    private static Visitor stranger() {
+    private static FleetClient stranger() {
         return fleet.client(Source.STRANGER);
     }
 
@@ -151,7 +151,7 @@ class InstalledHopsIT {
     @Test
     void rawBytesInAQueryArriveAsAtTheOwner() {
         for (String query : List.of("?q=grün", "?q=a#b", "?q={\"a\":[1|2]}^`")) {
-            Answer atOwner = stranger().ask(owner, SHOP + query);
+            ClientResponse atOwner = stranger().ask(owner, SHOP + query);
 
             assertThat(atOwner.status()).as(query).isEqualTo(200);
             assertThat(stranger().ask(other, SHOP + query).seen("path")).isEqualTo(atOwner.seen("path"));
@@ -165,8 +165,8 @@ class InstalledHopsIT {
                 .toList();
         addresses.forEach(address -> fleet.network().address(Fleet.CLIENTS, address));
         try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS))) {
-            List<Visitor> clients = addresses.stream()
-                    .map(address -> new Visitor(sockets, address))
+            List<FleetClient> clients = addresses.stream()
+                    .map(address -> new FleetClient(sockets, address))
                     .toList();
             long before = connectionsToOwner();
 
@@ -175,15 +175,15 @@ class InstalledHopsIT {
                         client -> assertThat(client.ask(other, SHOP).status()).isEqualTo(200));
             }
 
-            clients.forEach(Visitor::close);
+            clients.forEach(FleetClient::close);
             assertThat(connectionsToOwner() - before).isBetween(10L, 50L);
         }
     }
 
     /** The number of connections that the other node's HAProxy has opened to the owner for HTTPS. */
     private static long connectionsToOwner() {
-        try (Visitor local = other.client("127.0.0.1")) {
-            return local.askAt("127.0.0.1", Visit.of("http://localhost:8404/metrics?scope=backend"))
+        try (FleetClient local = other.client("127.0.0.1")) {
+            return local.askAt("127.0.0.1", ClientRequest.of("http://localhost:8404/metrics?scope=backend"))
                     .body()
                     .lines()
                     .filter(line -> line.startsWith("haproxy_backend_connection_attempts_total{"))
@@ -197,15 +197,16 @@ class InstalledHopsIT {
     void traefiksApiAnswersALocalUserOnlyWithTheKeyFromTheClosedDirectory() throws IOException {
         String key = Files.readString(other.dynamic().resolve("bolabaden-api.yaml"))
                 .replaceFirst("(?s).*(Bearer [0-9a-f]{48}).*", "$1");
-        try (Visitor local = other.client("127.0.0.1")) {
+        try (FleetClient local = other.client("127.0.0.1")) {
             for (String path :
                     List.of("rawdata", "http/middlewares", "http/routers", "support-dump", "version/../rawdata")) {
-                assertThat(local.askAt("127.0.0.1", Visit.of("http://localhost:8082/api/" + path))
+                assertThat(local.askAt("127.0.0.1", ClientRequest.of("http://localhost:8082/api/" + path))
                                 .status())
                         .as(path)
                         .isEqualTo(404);
             }
-            Visit withKey = Visit.of("http://localhost:8082/api/rawdata").with("Authorization", key);
+            ClientRequest withKey =
+                    ClientRequest.of("http://localhost:8082/api/rawdata").with("Authorization", key);
 
             assertThat(local.askAt("127.0.0.1", withKey).body()).contains("X-Outrider-To");
         }
@@ -223,34 +224,35 @@ class InstalledHopsIT {
                 .contains("stands by"));
         Reports.eventually(
                 () -> assertThat(stranger().ask(other, LEDGER).seen("node")).isEqualTo(owner.name()));
-        Answer echoed = stranger().ask(other, LEDGER);
+        ClientResponse echoed = stranger().ask(other, LEDGER);
         assertThat(echoed.body()).contains("x-outrider-hop=1").doesNotContain("proxy-authenticate");
 
         for (Source source : Source.values()) {
-            for (Visit visit : withHopHeaders(LEDGER)) {
-                assertThat(fleet.client(source).ask(other, visit).seen("node"))
-                        .as(source + " " + visit)
+            for (ClientRequest request : withHopHeaders(LEDGER)) {
+                assertThat(fleet.client(source).ask(other, request).seen("node"))
+                        .as(source + " " + request)
                         .isEqualTo(owner.name());
             }
-            for (Visit visit : withHopHeaders(SHOP)) {
-                assertThat(fleet.client(source).ask(other, visit).container())
-                        .as(source + " " + visit)
+            for (ClientRequest request : withHopHeaders(SHOP)) {
+                assertThat(fleet.client(source).ask(other, request).container())
+                        .as(source + " " + request)
                         .isEqualTo("shop");
             }
         }
-        Visit asNode =
-                Visit.of(LEDGER).with("X-Outrider-Hop", "2").with("Proxy-Authenticate", "Outrider " + "0".repeat(32));
+        ClientRequest asNode = ClientRequest.of(LEDGER)
+                .with("X-Outrider-Hop", "2")
+                .with("Proxy-Authenticate", "Outrider " + "0".repeat(32));
         Reports.eventually(
                 () -> assertThat(stranger().ask(other, asNode).status()).isEqualTo(418));
     }
 
-    private static List<Visit> withHopHeaders(String url) {
-        Visit plain = Visit.of(url);
+    private static List<ClientRequest> withHopHeaders(String url) {
+        ClientRequest plain = ClientRequest.of(url);
         return Stream.of("1", "2")
                 .map(hops -> plain.with("X-Outrider-Hop", hops))
-                .flatMap(visit -> Stream.of(
-                        visit,
-                        visit.with("X-Outrider-For", plain.host())
+                .flatMap(request -> Stream.of(
+                        request,
+                        request.with("X-Outrider-For", plain.host())
                                 .with("X-Outrider-List", "node")
                                 .with("X-Outrider-Node", "0123456789ab")))
                 .toList();
@@ -262,8 +264,8 @@ class InstalledHopsIT {
         other.haproxy().kill();
         Reports.awaitHop(other, owner, "headers");
 
-        Answer response =
-                stranger().awaitStatus(200, other, Visit.of(SHOP).with("X-Forwarded-For", Source.LAN.address()));
+        ClientResponse response = stranger()
+                .awaitStatus(200, other, ClientRequest.of(SHOP).with("X-Forwarded-For", Source.LAN.address()));
 
         assertThat(Map.of("for", response.seen("x-forwarded-for"), "real", response.seen("x-real-ip")))
                 .isEqualTo(Map.of("for", STRANGER + ", " + other.privateAddress(), "real", STRANGER));

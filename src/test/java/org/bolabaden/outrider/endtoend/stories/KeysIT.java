@@ -13,17 +13,17 @@ import java.util.Base64;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.BothHops;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,9 +107,10 @@ class KeysIT {
     void noAnswerHasAKey(String route) throws IOException {
         String token = Files.readString(fleet.peersToken());
         for (FleetNode node : fleet.nodes()) {
-            Visit visit =
-                    Visit.of("http://%s:%d/api/v1/%s".formatted(node.privateAddress(), NodeOutrider.API_PORT, route));
-            Answer response = fleet.client(Source.LAN).ask(node, visit.with("Authorization", "Bearer " + token));
+            ClientRequest request = ClientRequest.of(
+                    "http://%s:%d/api/v1/%s".formatted(node.privateAddress(), NodeOutrider.API_PORT, route));
+            ClientResponse response =
+                    fleet.client(Source.LAN).ask(node, request.with("Authorization", "Bearer " + token));
 
             assertThat(response.status()).isEqualTo(200);
             assertThat(response.body()).doesNotContain(KEYS).doesNotContainPattern(API_PASSWORD);
@@ -137,7 +138,7 @@ class KeysIT {
     void noApplicationIsSentAKey() {
         for (FleetNode owner : fleet.nodes()) {
             Sites.publish(owner, "shop-of-node-" + fleet.nodes().indexOf(owner));
-            Answer response = fleet.client(Source.STRANGER)
+            ClientResponse response = fleet.client(Source.STRANGER)
                     .awaitStatus(
                             200,
                             BothHops.otherThan(fleet, owner),
@@ -184,12 +185,12 @@ class KeysIT {
     @Test
     void aLocalUserWhoReadsOutridersFilesCannotAskTraefiksApi() {
         for (FleetNode node : fleet.nodes()) {
-            Visit visit = Visit.of("https://" + find(API_HOST, apiFile(node)) + "/api/rawdata");
+            ClientRequest request = ClientRequest.of("https://" + find(API_HOST, apiFile(node)) + "/api/rawdata");
             String credentials = Base64.getEncoder()
                     .encodeToString(find(API_HASH, apiFile(node)).getBytes(UTF_8));
-            try (Visitor local = node.client("127.0.0.1")) {
-                assertThat(local.askAt("127.0.0.1", visit).status()).isEqualTo(401);
-                assertThat(local.askAt("127.0.0.1", visit.with("Authorization", "Basic " + credentials))
+            try (FleetClient local = node.client("127.0.0.1")) {
+                assertThat(local.askAt("127.0.0.1", request).status()).isEqualTo(401);
+                assertThat(local.askAt("127.0.0.1", request.with("Authorization", "Basic " + credentials))
                                 .status())
                         .isEqualTo(401);
             }

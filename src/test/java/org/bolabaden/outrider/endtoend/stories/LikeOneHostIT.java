@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.GuardedSites;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.ProtectedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +52,7 @@ class LikeOneHostIT {
                 .forEach(node -> node.traefik()
                         .entryPoints(
                                 "web: {address: ':80', " + KEYS + "}", "websecure: {address: ':443', " + KEYS + "}"));
-        GuardedSites.publish(owner);
+        ProtectedSites.publish(owner);
         owner.label("limits", """
                 http:
                   middlewares:
@@ -79,7 +79,7 @@ class LikeOneHostIT {
      * The status and the request as the application saw it, without Outrider's own headers and the name of Traefik's
      * machine.
      */
-    private static List<String> outcome(Answer response) {
+    private static List<String> outcome(ClientResponse response) {
         if (response.status() == 404 || response.status() == 418) {
             return List.of("no router");
         }
@@ -88,40 +88,40 @@ class LikeOneHostIT {
         return Stream.concat(Stream.of("status " + response.status()), lines).toList();
     }
 
-    private static void assertLikeAtTheOwner(Visit visit) {
+    private static void assertLikeAtTheOwner(ClientRequest request) {
         for (Source source : Source.values()) {
-            Visitor client = fleet.client(source);
-            List<String> right = outcome(client.ask(owner, visit));
+            FleetClient client = fleet.client(source);
+            List<String> right = outcome(client.ask(owner, request));
             for (FleetNode node : others) {
-                assertThat(outcome(client.ask(node, visit)))
-                        .as("%s, %s at %s", source, visit, node)
+                assertThat(outcome(client.ask(node, request)))
+                        .as("%s, %s at %s", source, request, node)
                         .isEqualTo(right);
             }
         }
     }
 
     @ParameterizedTest
-    @MethodSource("org.bolabaden.outrider.endtoend.rig.GuardedSites#urls")
+    @MethodSource("org.bolabaden.outrider.endtoend.rig.ProtectedSites#urls")
     void aGuardJudgesTheVisitorAsAtTheOwner(String url) {
-        GuardedSites.assertGuardedAtTheOwner(fleet, owner, url);
+        ProtectedSites.assertProtectedAtTheOwner(fleet, owner, url);
 
-        assertLikeAtTheOwner(Visit.of(url));
-        assertLikeAtTheOwner(Visit.of(url).loggedIn());
-        assertLikeAtTheOwner(Visit.of(url).with("X-Forwarded-For", Source.LAN.address()));
-        assertLikeAtTheOwner(Visit.of(url).with("X-Forwarded-For", Source.LAN.address() + " \", 203.0.113.9"));
+        assertLikeAtTheOwner(ClientRequest.of(url));
+        assertLikeAtTheOwner(ClientRequest.of(url).loggedIn());
+        assertLikeAtTheOwner(ClientRequest.of(url).with("X-Forwarded-For", Source.LAN.address()));
+        assertLikeAtTheOwner(ClientRequest.of(url).with("X-Forwarded-For", Source.LAN.address() + " \", 203.0.113.9"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a/b?c=d&e=%20f", "a//b", "a/../b", "caf%C3%A9", "doc/a%2Fb", "?"})
     void thePathArrivesAsAtTheOwner(String path) {
-        assertLikeAtTheOwner(Visit.of(Sites.url("open") + path));
-        assertLikeAtTheOwner(Visit.of(PLAIN + path).by("POST"));
+        assertLikeAtTheOwner(ClientRequest.of(Sites.url("open") + path));
+        assertLikeAtTheOwner(ClientRequest.of(PLAIN + path).by("POST"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"OPEN.Example.org", "open.example.org:443"})
     void theHostArrivesAsItWasWritten(String host) {
-        assertLikeAtTheOwner(Visit.of(Sites.url("open")).with("Host", host));
+        assertLikeAtTheOwner(ClientRequest.of(Sites.url("open")).with("Host", host));
     }
 
     @ParameterizedTest
@@ -132,15 +132,16 @@ class LikeOneHostIT {
         "X-Forwarded-Host, other.example.org"
     })
     void forwardedHeadersAreBelievedOfTheCdnAlone(String header, String value) {
-        assertLikeAtTheOwner(Visit.of(Sites.url("open")).with(header, value));
+        assertLikeAtTheOwner(ClientRequest.of(Sites.url("open")).with(header, value));
     }
 
     @Test
     void aTunnelThatEndsTlsOnAnyNodeHandsOnTheClientAndHisScheme() {
-        Visit visit = Visit.of(PLAIN).with("X-Forwarded-Proto", "https").with("X-Forwarded-For", "203.0.113.23");
+        ClientRequest request =
+                ClientRequest.of(PLAIN).with("X-Forwarded-Proto", "https").with("X-Forwarded-For", "203.0.113.23");
         for (FleetNode node : fleet.nodes()) {
-            try (Visitor tunnel = node.client("127.0.0.1")) {
-                Answer response = tunnel.askAt("127.0.0.1", visit);
+            try (FleetClient tunnel = node.client("127.0.0.1")) {
+                ClientResponse response = tunnel.askAt("127.0.0.1", request);
 
                 assertThat(response.seen("x-forwarded-proto"))
                         .as("%s: %s", node, response)
@@ -157,12 +158,12 @@ class LikeOneHostIT {
         // counted.
         Reports.eventually(() -> {
             for (int count = 0; count < 12; count++) {
-                Visit visit = Visit.of(Sites.url("forum"))
+                ClientRequest request = ClientRequest.of(Sites.url("forum"))
                         .with("X-Forwarded-For", "203.0.113." + (1 + clients.getAndIncrement() % 250));
 
                 assertThat(fleet.nodes().reversed().stream()
                                 .map(node -> fleet.client(Source.CDN)
-                                        .ask(node, visit)
+                                        .ask(node, request)
                                         .status()))
                         .containsExactly(200, 200, 429);
             }

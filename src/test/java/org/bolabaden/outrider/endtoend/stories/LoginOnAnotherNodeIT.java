@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,18 +32,18 @@ class LoginOnAnotherNodeIT {
             FleetNode birch = fleet.node(2);
             Path hosts = birch.write("hosts", birch.privateAddress() + " login.example.org\n");
             birch.traefik().mounting("--bind " + hosts + " /etc/hosts");
-            Sites.publish(fleet.node(1), "login", "tls: {}", Sites.serviceAt(LoginServer.PORT));
+            Sites.publish(fleet.node(1), "login", "tls: {}", Sites.serviceAt(AuthServer.PORT));
             birch.label("guard", """
                     http:
                       middlewares:
                         guard: {forwardAuth: {address: 'https://login.example.org/strict', trustForwardHeader: true, tls: {ca: %s}}}
-                    """.formatted(fleet.pki().authority()));
+                    """.formatted(fleet.pki().ca()));
             Sites.publish(birch, "notes", "tls: {}, middlewares: [guard]");
             fleet.start();
             Reports.awaitHop(birch, fleet.node(1), byProxy ? "proxy" : "headers");
 
-            Visit notes = Visit.of(Sites.url("notes"));
-            Visitor stranger = fleet.client(Source.STRANGER);
+            ClientRequest notes = ClientRequest.of(Sites.url("notes"));
+            FleetClient stranger = fleet.client(Source.STRANGER);
             for (FleetNode node : fleet.nodes()) {
                 assertThat(stranger.awaitStatus(200, node, notes.loggedIn()).container())
                         .isEqualTo("notes");

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +51,7 @@ class LoginsAndPhoneIT {
     private static Fleet fleet;
     private static FleetNode alder;
     private static FleetNode birch;
-    private static Visitor stranger;
+    private static FleetClient stranger;
     private static WebServer aldersLogin;
     private static FleetPhone phone;
 
@@ -60,8 +60,8 @@ class LoginsAndPhoneIT {
         fleet = Fleet.installed(directory, 2);
         alder = fleet.node(1);
         birch = fleet.node(2);
-        aldersLogin = alder.serve(LOGIN_PORT, new LoginServer());
-        birch.serve(LOGIN_PORT, new LoginServer());
+        aldersLogin = alder.serve(LOGIN_PORT, new AuthServer());
+        birch.serve(LOGIN_PORT, new AuthServer());
         alder.serve(PHONE_PORT, (request, _) -> {
             MESSAGES.add(request.body());
             return HttpMessage.answer(200, Map.of(), "");
@@ -109,7 +109,7 @@ class LoginsAndPhoneIT {
                 .run(
                         "diary",
                         GoneSitesIT.rule("diary"),
-                        "traefik.http.middlewares.family.basicauth.users=" + LoginServer.BASIC_USER,
+                        "traefik.http.middlewares.family.basicauth.users=" + AuthServer.BASIC_USER,
                         label);
     }
 
@@ -129,18 +129,18 @@ class LoginsAndPhoneIT {
                 .group(1);
     }
 
-    private static Visit member(String site) {
-        return Visit.of(Sites.url(site)).loggedIn();
+    private static ClientRequest member(String site) {
+        return ClientRequest.of(Sites.url(site)).loggedIn();
     }
 
     @Test
     @Order(1)
-    void theLinesForALoginServerThatIsNamedByItsContainerWork() {
+    void theLinesForAnAuthServerThatIsNamedByItsContainerWork() {
         int published = Integer.parseInt(typed(
                 alder, "ports: \\[\"" + alder.privateAddress() + ":([0-9]+):9091\"] into the Compose file of doorman"));
         String label = typed(birch, "label '([^']*named[^']*)'");
 
-        alder.serve(published, new LoginServer());
+        alder.serve(published, new AuthServer());
         alder.docker().run("notes", GoneSitesIT.rule("notes"), "traefik.http.routers.notes.middlewares=named", label);
 
         stranger.awaitStatus(200, birch, member("notes"));
@@ -164,7 +164,7 @@ class LoginsAndPhoneIT {
 
     @Test
     @Order(3)
-    void aCopyBehindADeadLoginServerGivesWayOnlyToTheSameGuardsAndComesBack() {
+    void aCopyBehindADeadAuthServerGivesWayOnlyToTheSameAccessRulesAndComesBack() {
         assertThat(stranger.awaitStatus(200, alder, member("photos")).seen("node"))
                 .isEqualTo(alder.name());
         aldersLogin.close();
@@ -175,7 +175,7 @@ class LoginsAndPhoneIT {
         });
         assertThat(stranger.ask(alder, Sites.url("photos")).status()).isEqualTo(401);
 
-        alder.serve(LOGIN_PORT, new LoginServer());
+        alder.serve(LOGIN_PORT, new AuthServer());
         eventually(() ->
                 assertThat(stranger.ask(alder, member("photos")).seen("node")).isEqualTo(alder.name()));
         assertThat(alder.outrider().log()).doesNotContainPattern("backend_ejected.*ledger");

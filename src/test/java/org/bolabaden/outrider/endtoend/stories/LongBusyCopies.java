@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
-import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.BusySites;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,7 +60,7 @@ class LongBusyCopies {
         }
     }
 
-    private record Got(List<Answer> responses) {
+    private record Got(List<ClientResponse> responses) {
         long failed() {
             return responses.stream()
                     .filter(response -> response.status() != 200)
@@ -98,7 +98,7 @@ class LongBusyCopies {
         // The first handshakes of this JVM take seconds, and would turn the steady pace into a burst.
         SITES.run("warm", List.of(alder), 100, Duration.ZERO);
         fleet.client(Source.STRANGER).awaitStatus(200, alder, Sites.url("warm"));
-        visit(Duration.ofSeconds(4), new Load("warm", alder, 3));
+        request(Duration.ofSeconds(4), new Load("warm", alder, 3));
     }
 
     @AfterAll
@@ -119,12 +119,12 @@ class LongBusyCopies {
     }
 
     private static List<Got> peak(Load... loads) {
-        return visit(PEAK, loads);
+        return request(PEAK, loads);
     }
 
     /** Runs the loads side by side, prints what each got, and returns that in their order. */
-    private static List<Got> visit(Duration time, Load... loads) {
-        List<List<CompletableFuture<Answer>>> asked =
+    private static List<Got> request(Duration time, Load... loads) {
+        List<List<CompletableFuture<ClientResponse>>> asked =
                 Stream.of(loads).map(load -> send(load, time)).toList();
         List<Got> all = asked.stream()
                 .map(some -> new Got(some.stream().map(CompletableFuture::join).toList()))
@@ -138,15 +138,16 @@ class LongBusyCopies {
         return all;
     }
 
-    private static List<CompletableFuture<Answer>> send(Load load, Duration time) {
+    private static List<CompletableFuture<ClientResponse>> send(Load load, Duration time) {
         long pace = Math.round((double) PAGE.toMillis() / WORKERS / load.times());
-        Visit visit = Visit.of(Sites.url(load.site()) + load.path()).loggedIn();
-        Visitor client = fleet.client(Source.STRANGER);
+        ClientRequest request =
+                ClientRequest.of(Sites.url(load.site()) + load.path()).loggedIn();
+        FleetClient client = fleet.client(Source.STRANGER);
         X509TrustManager trust = fleet.trust();
         Duration timeout = load.path().equals("poll") ? PEAK : TIMEOUT;
         return LongStream.range(0, time.toMillis() / pace)
                 .mapToObj(number -> CompletableFuture.supplyAsync(
-                        () -> client.askOnce(load.node().publicAddress(), visit, timeout, trust),
+                        () -> client.askOnce(load.node().publicAddress(), request, timeout, trust),
                         CompletableFuture.delayedExecutor(
                                 number * pace, TimeUnit.MILLISECONDS, Thread::startVirtualThread)))
                 .toList();
@@ -215,7 +216,7 @@ class LongBusyCopies {
         SITES.run("slow", List.of(alder, birch), 100, Duration.ofSeconds(2));
         awaitCopies("light", "limited", "turns", "slow");
 
-        List<Got> got = visit(
+        List<Got> got = request(
                 Duration.ofSeconds(14),
                 new Load("light", alder, 0.4),
                 new Load("slow", alder, 0.6),
@@ -233,15 +234,15 @@ class LongBusyCopies {
     void sharingOutlastsOutriderAndThenTheCopy() {
         copies("static");
         awaitCopies("static");
-        visit(Duration.ofSeconds(14), new Load("static", alder, 1.3));
+        request(Duration.ofSeconds(14), new Load("static", alder, 1.3));
 
         alder.outrider().stop();
         try {
-            visit(Duration.ofSeconds(8), new Load("static", alder, 1.3))
+            request(Duration.ofSeconds(8), new Load("static", alder, 1.3))
                     .getFirst()
                     .isServedBy("alder", "birch");
             birch.traefik().kill();
-            visit(Duration.ofSeconds(4), new Load("static", alder, 0.5))
+            request(Duration.ofSeconds(4), new Load("static", alder, 0.5))
                     .getFirst()
                     .isServedBy("alder");
         } finally {

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,18 +33,18 @@ class LongChangedTlsOptions {
         try (Fleet fleet = new Fleet(directory, 2)) {
             FleetNode alder = fleet.node(1);
             start(fleet, alder, fleet.node(2));
-            SITES.forEach(site -> awaitStatus(fleet, 200, Visit.of(Sites.url(site))));
+            SITES.forEach(site -> awaitStatus(fleet, 200, ClientRequest.of(Sites.url(site))));
 
             alder.outrider().stop();
             SITES.forEach(site -> demandCertificates(alder, site));
 
-            SITES.forEach(site -> awaitStatus(fleet, 421, Visit.of(Sites.url(site))));
+            SITES.forEach(site -> awaitStatus(fleet, 421, ClientRequest.of(Sites.url(site))));
 
             alder.outrider().start();
 
             for (String site : SITES) {
-                awaitStatus(fleet, 200, Visit.of(Sites.url(site)).withCertificate());
-                awaitStatus(fleet, 0, Visit.of(Sites.url(site)));
+                awaitStatus(fleet, 200, ClientRequest.of(Sites.url(site)).withCertificate());
+                awaitStatus(fleet, 0, ClientRequest.of(Sites.url(site)));
             }
         }
     }
@@ -58,7 +58,7 @@ class LongChangedTlsOptions {
                             "web: {address: ':80'}",
                             "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY
                                     + "}");
-            node.label("visitors", PassedSites.tlsOptions(fleet));
+            node.label("visitors", PassthroughSites.tlsOptions(fleet));
             node.label("modern", "tls: {options: {modern: {minVersion: VersionTLS13}}}");
             Sites.publish(node, "twin", MODERN);
         }
@@ -79,10 +79,10 @@ class LongChangedTlsOptions {
         Sites.publish(node, site, "priority: 1000, tls: {options: visitors}");
     }
 
-    private static void awaitStatus(Fleet fleet, int status, Visit visit) {
-        Reports.eventually(() -> assertThat(PassedSites.ask(fleet, Source.STRANGER, fleet.node(1), visit)
+    private static void awaitStatus(Fleet fleet, int status, ClientRequest request) {
+        Reports.eventually(() -> assertThat(PassthroughSites.ask(fleet, Source.STRANGER, fleet.node(1), request)
                         .status())
-                .as("%s", visit)
+                .as("%s", request)
                 .isEqualTo(status));
     }
 }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.endtoend.rig.Commands;
-import org.bolabaden.outrider.endtoend.rig.DnsMistakes;
+import org.bolabaden.outrider.endtoend.rig.DnsErrors;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.InstalledNode;
-import org.bolabaden.outrider.endtoend.rig.MistakeFleet;
 import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.UserErrorFleet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +28,7 @@ class LongDeadAddresses {
     @TempDir
     Path directory;
 
-    private static void awaitAllServe(MistakeFleet whole) {
+    private static void awaitAllServe(UserErrorFleet whole) {
         Fleet fleet = whole.fleet();
         for (FleetNode node : fleet.nodes()) {
             List<String> curl = List.of(
@@ -41,8 +41,8 @@ class LongDeadAddresses {
                     "--cacert",
                     root(fleet).toString(),
                     "--resolve",
-                    MistakeFleet.SITE + ":443:" + node.publicAddress(),
-                    "https://" + MistakeFleet.SITE);
+                    UserErrorFleet.SITE + ":443:" + node.publicAddress(),
+                    "https://" + UserErrorFleet.SITE);
             await(node + " serves")
                     .atMost(Duration.ofMinutes(3))
                     .pollInterval(Duration.ofSeconds(1))
@@ -70,7 +70,7 @@ class LongDeadAddresses {
 
     @Test
     void statusNamesTheAddressOfADeadNodeUntilTheUserHasTakenItOut() throws IOException {
-        try (MistakeFleet whole = new MistakeFleet(directory)) {
+        try (UserErrorFleet whole = new UserErrorFleet(directory)) {
             Fleet fleet = whole.fleet();
             awaitAllServe(whole);
 
@@ -90,15 +90,15 @@ class LongDeadAddresses {
 
     private static void awaitRemedy(FleetNode node, FleetNode dead) {
         eventually(() -> assertThat(Reports.overview(node).toString())
-                .contains("take " + dead.publicAddress() + " out of the records of " + MistakeFleet.SITE));
+                .contains("take " + dead.publicAddress() + " out of the records of " + UserErrorFleet.SITE));
     }
 
     @Test
     void aDeadTraefikCostsTheRecordAndAStoppedOutriderDoesNot() throws IOException {
-        try (MistakeFleet whole = new MistakeFleet(directory)) {
+        try (UserErrorFleet whole = new UserErrorFleet(directory)) {
             Fleet fleet = whole.fleet();
             for (FleetNode node : fleet.nodes()) {
-                DnsMistakes.writeSecret(node, InstalledNode.ETC + "/secrets/dns_key", Files.readString(whole.dnsKey()));
+                DnsErrors.writeSecret(node, InstalledNode.ETC + "/secrets/dns_key", Files.readString(whole.dnsKey()));
                 node.installed().watcher().add("""
                         dns: {provider: rfc2136, server: '%s:53', zone: example.org, key_file: secrets/dns_key, names: [kept.example.org],
                           address: %s, withdraw_on: {unhealthy_edge: {after: 30s}}, withdraw_dead_peers: {after: 1m}}

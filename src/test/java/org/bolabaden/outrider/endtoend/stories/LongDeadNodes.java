@@ -12,11 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +42,7 @@ class LongDeadNodes {
             }
             Reports.awaitHop(other, owner, hop);
             Reports.awaitHop(owner, other, hop);
-            Visitor stranger = fleet.client(Source.STRANGER);
+            FleetClient stranger = fleet.client(Source.STRANGER);
             Runnable served = () -> stranger.awaitStatus(200, other, BLOG);
 
             fleet.network().unplug(owner.name());
@@ -69,7 +69,7 @@ class LongDeadNodes {
     }
 
     /** The time is long enough for the circuit breaker to try the dead node once more. */
-    private static Duration slowestOfTwelveSeconds(String hop, Visitor client, FleetNode node) {
+    private static Duration slowestOfTwelveSeconds(String hop, FleetClient client, FleetNode node) {
         List<Duration> waits = new ArrayList<>();
         await().during(Duration.ofSeconds(12))
                 .atMost(Daemon.TIMEOUT)

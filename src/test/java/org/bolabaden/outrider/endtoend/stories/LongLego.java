@@ -10,7 +10,7 @@ import java.util.List;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.endtoend.rig.Commands;
-import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
+import org.bolabaden.outrider.endtoend.rig.FleetWithCa;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +25,7 @@ class LongLego {
     @Test
     void legosWildcardReachesAllNodesAndIsRenewed() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        try (FleetWithAuthority site = new FleetWithAuthority(directory, 3)) {
+        try (FleetWithCa site = new FleetWithCa(directory, 3)) {
             runScript(site, "");
             site.fleet.nodes().forEach(node -> node.outrider().set("certificates", "{}"));
             site.fleet.node(1).outrider().set("certificates", "{import_dir: %s/import}".formatted(directory));
@@ -34,7 +34,7 @@ class LongLego {
             String first = site.awaitAllShowAnother("");
 
             runScript(site, "");
-            assertThat(site.authority.issued()).as("no renewal is due").isOne();
+            assertThat(site.ca.issued()).as("no renewal is due").isOne();
             runScript(site, "$(lego run --help | grep -o -m 1 -e --renew-force || echo --days 9999) --no-random-sleep");
 
             site.awaitAllShowAnother(first);
@@ -47,7 +47,7 @@ class LongLego {
         }
     }
 
-    private void runScript(FleetWithAuthority site, String options) throws IOException {
+    private void runScript(FleetWithCa site, String options) throws IOException {
         String secret = Files.readString(site.dns.key()).replaceFirst("(?s).*secret \"([^\"]+).*", "$1");
         String script = ManualSection.LEGO
                 .steps()
@@ -55,13 +55,13 @@ class LongLego {
                 .replace("10.8.0.53", PublicDns.ADDRESS)
                 .replace("your-secret", secret)
                 .replace("/etc/bolabaden", directory.toString())
-                .replace("--accept-tos", "--accept-tos --server " + FleetWithAuthority.DIRECTORY);
+                .replace("--accept-tos", "--accept-tos --server " + FleetWithCa.DIRECTORY);
         String command =
                 "mount --bind %s/resolv.conf /etc/resolv.conf; PATH=%s:$PATH; LEGO_CA_CERTIFICATES=%s RFC2136_SEQUENCE_INTERVAL=1 sh -e %s %s; echo finished"
                         .formatted(
                                 directory,
                                 System.getProperty("outrider.lego", "/usr/bin"),
-                                site.authority.own(),
+                                site.ca.own(),
                                 Files.writeString(directory.resolve("lego.sh"), script),
                                 options);
 

@@ -12,16 +12,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.ContainerMistakes;
+import org.bolabaden.outrider.endtoend.rig.ContainerErrors;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
-import org.bolabaden.outrider.endtoend.rig.DnsMistakes;
-import org.bolabaden.outrider.endtoend.rig.LabelMistakes;
-import org.bolabaden.outrider.endtoend.rig.LaterMistakes;
-import org.bolabaden.outrider.endtoend.rig.Mistake;
-import org.bolabaden.outrider.endtoend.rig.MistakeFleet;
-import org.bolabaden.outrider.endtoend.rig.MistakeTrial;
-import org.bolabaden.outrider.endtoend.rig.MistakenOwner;
-import org.bolabaden.outrider.endtoend.rig.SentinelMistakes;
+import org.bolabaden.outrider.endtoend.rig.DnsErrors;
+import org.bolabaden.outrider.endtoend.rig.ErringOwner;
+import org.bolabaden.outrider.endtoend.rig.LabelUserErrors;
+import org.bolabaden.outrider.endtoend.rig.LaterErrors;
+import org.bolabaden.outrider.endtoend.rig.SentinelErrors;
+import org.bolabaden.outrider.endtoend.rig.UserError;
+import org.bolabaden.outrider.endtoend.rig.UserErrorFleet;
+import org.bolabaden.outrider.endtoend.rig.UserErrorTrial;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -39,31 +39,31 @@ class LongMistakes {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    private static Map<String, List<Mistake>> groups() {
-        Map<String, List<Mistake>> groups = new LinkedHashMap<>();
-        groups.put("labels", LabelMistakes.all());
-        groups.put("containers", ContainerMistakes.all());
-        groups.put("dns", DnsMistakes.all());
-        groups.put("sentinel", SentinelMistakes.all());
-        groups.put("afterwards", LaterMistakes.all());
+    private static Map<String, List<UserError>> groups() {
+        Map<String, List<UserError>> groups = new LinkedHashMap<>();
+        groups.put("labels", LabelUserErrors.all());
+        groups.put("containers", ContainerErrors.all());
+        groups.put("dns", DnsErrors.all());
+        groups.put("sentinel", SentinelErrors.all());
+        groups.put("afterwards", LaterErrors.all());
         return groups;
     }
 
     @Test
     @EnabledIfSystemProperty(named = SELECTION, matches = ".+")
-    void theFirstCauseNamesEachErrorAndItsRemedyMendsIt() throws IOException {
-        Map<String, List<Mistake>> groups =
+    void theFirstCauseNamesEachErrorAndItsRemedyFixesIt() throws IOException {
+        Map<String, List<UserError>> groups =
                 selected(List.of(System.getProperty(SELECTION).split(",", -1)));
         assertThat(groups).as("the mistakes that -D%s selects", SELECTION).isNotEmpty();
         List<String> missed = new ArrayList<>();
-        try (MistakeFleet whole = new MistakeFleet(directory)) {
-            MistakeTrial start = new MistakeTrial(whole.fleet(), whole.trust(), Daemon.TIMEOUT);
-            start.awaitServed(MistakeFleet.SITE);
+        try (UserErrorFleet whole = new UserErrorFleet(directory)) {
+            UserErrorTrial start = new UserErrorTrial(whole.fleet(), whole.trust(), Daemon.TIMEOUT);
+            start.awaitServed(UserErrorFleet.SITE);
             groups.forEach((group, errors) -> {
                 System.out.printf("%n%-20s %8s %8s%n", group, "named", "mended");
                 List<String> misses = errors.stream()
                         .filter(one -> !passes(one, whole, start))
-                        .map(Mistake::name)
+                        .map(UserError::name)
                         .toList();
                 System.out.printf("%s: %d of %d%n", group, errors.size() - misses.size(), errors.size());
                 missed.addAll(misses);
@@ -72,8 +72,8 @@ class LongMistakes {
         assertThat(missed).isEmpty();
     }
 
-    private static Map<String, List<Mistake>> selected(List<String> words) {
-        Map<String, List<Mistake>> groups = groups();
+    private static Map<String, List<UserError>> selected(List<String> words) {
+        Map<String, List<UserError>> groups = groups();
         groups.replaceAll((group, errors) -> errors.stream()
                 .filter(one -> Stream.of("all", group, one.name()).anyMatch(words::contains))
                 .toList());
@@ -81,10 +81,11 @@ class LongMistakes {
         return groups;
     }
 
-    private static boolean passes(Mistake error, MistakeFleet whole, MistakeTrial start) {
+    private static boolean passes(UserError error, UserErrorFleet whole, UserErrorTrial start) {
         start.awaitWell();
-        try (MistakenOwner owner = new MistakenOwner(whole.fleet(), Optional.of(whole), error.name())) {
-            MistakeTrial.Outcome outcome = new MistakeTrial(whole.fleet(), whole.trust(), TIMEOUT).run(error, owner);
+        try (ErringOwner owner = new ErringOwner(whole.fleet(), Optional.of(whole), error.name())) {
+            UserErrorTrial.Outcome outcome =
+                    new UserErrorTrial(whole.fleet(), whole.trust(), TIMEOUT).run(error, owner);
             boolean passed = outcome.mended().isPresent()
                     && (error.isUnseen() || outcome.named().orElseThrow().compareTo(LIMIT) <= 0);
             System.out.printf(

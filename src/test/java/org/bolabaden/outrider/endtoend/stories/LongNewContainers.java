@@ -12,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LongNewContainers {
     private static final int CONTAINERS = 9;
     private static final int RUNNING_ON_EACH = 14;
-    private static final Duration BETWEEN_VISITS = Duration.ofMillis(20);
+    private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(20);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -65,7 +65,7 @@ class LongNewContainers {
 
     /** Returns the time from the first node's first page to the last node's. */
     private static double secondsUntilAllServe(Fleet fleet, FleetNode owner, String name) {
-        Visitor client = fleet.client(Source.STRANGER);
+        FleetClient client = fleet.client(Source.STRANGER);
         List<FleetNode> waiting = new ArrayList<>(fleet.nodes());
         List<Long> served = new ArrayList<>();
         waiting.forEach(node -> client.ask(node, Sites.url(name)));
@@ -77,7 +77,7 @@ class LongNewContainers {
                     waiting.remove(node);
                 }
             }
-            LockSupport.parkNanos(BETWEEN_VISITS.toNanos());
+            LockSupport.parkNanos(BETWEEN_REQUESTS.toNanos());
         }
         assertThat(waiting).as("the nodes that do not serve " + name).isEmpty();
         return (served.getLast() - served.getFirst()) / 1e9;

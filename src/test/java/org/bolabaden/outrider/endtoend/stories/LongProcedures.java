@@ -11,21 +11,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.deployment.ManualSection;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
-import org.bolabaden.outrider.endtoend.rig.MistakeTrial;
 import org.bolabaden.outrider.endtoend.rig.Operator;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
+import org.bolabaden.outrider.endtoend.rig.UserErrorTrial;
 import org.bolabaden.outrider.endtoend.rig.YamlFile;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
@@ -98,8 +98,8 @@ class LongProcedures {
         awaitCopies("shop", alder, birch);
         awaitWell();
 
-        try (SteadyVisitors clients =
-                new SteadyVisitors(fleet).at(alder, Sites.url("shop")).at(birch, Sites.url("shop"))) {
+        try (SteadyClients clients =
+                new SteadyClients(fleet).at(alder, Sites.url("shop")).at(birch, Sites.url("shop"))) {
             assertThat(on(alder)
                             .redeploys(() -> crash("shop"), "--timeout=8s", "shop@docker")
                             .text())
@@ -190,7 +190,7 @@ class LongProcedures {
             run(node, "only" + fleet.nodes().indexOf(node));
             awaitCopies("only" + fleet.nodes().indexOf(node), node, node);
             awaitWell();
-            try (SteadyVisitors clients = new SteadyVisitors(fleet).at(other, Sites.url("blog"))) {
+            try (SteadyClients clients = new SteadyClients(fleet).at(other, Sites.url("blog"))) {
                 String force = Operator.printed(
                         node.outrider().run("drain", node.name()).text(), "(--force)");
                 Pki.Programs.Ended waited =
@@ -258,7 +258,7 @@ class LongProcedures {
     void aCopyWithoutItsLoginIsClosedByThePrintedFix() {
         String[] login = {
             "traefik.http.routers.diary.middlewares=family",
-            "traefik.http.middlewares.family.basicauth.users=" + LoginServer.BASIC_USER
+            "traefik.http.middlewares.family.basicauth.users=" + AuthServer.BASIC_USER
         };
         run(alder, "diary", login);
         fleet.client(Source.LAN).awaitStatus(401, birch, Sites.url("diary"));
@@ -321,8 +321,8 @@ class LongProcedures {
         awaitNotes(to);
     }
 
-    private static Answer ask(FleetNode node, String url) {
-        return PassedSites.ask(fleet, Source.LAN, node, Visit.of(url));
+    private static ClientResponse ask(FleetNode node, String url) {
+        return PassthroughSites.ask(fleet, Source.LAN, node, ClientRequest.of(url));
     }
 
     private static Stream<String> notesAt(FleetNode node) {
@@ -343,6 +343,6 @@ class LongProcedures {
     }
 
     private static void awaitWell() {
-        new MistakeTrial(fleet, fleet.trust(), Daemon.TIMEOUT).awaitWell();
+        new UserErrorTrial(fleet, fleet.trust(), Daemon.TIMEOUT).awaitWell();
     }
 }

@@ -12,16 +12,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.CpuQuota;
 import org.bolabaden.outrider.endtoend.rig.Crowd;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WatchedFleet;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.junit.jupiter.api.Test;
@@ -61,13 +61,13 @@ class LongThrottledEdges {
             List<CpuQuota> quotas = List.of(first, second, third);
             prepare(fleet);
             List<Round> restartedAlone = afterRestart(fleet, quotas);
-            List<Round> alone = atEveryNode(fleet, node -> visit(fleet, node));
+            List<Round> alone = atEveryNode(fleet, node -> request(fleet, node));
             System.out.println("without Outrider: " + alone + "; after Traefik's restart: " + restartedAlone);
 
             fleet.nodes().forEach(node -> node.outrider().start());
             Reports.eventually(() -> assertThat(fleet.nodes())
                     .allMatch(node -> node.outrider().get("/health/live").status() != 0));
-            List<Round> started = atEveryNode(fleet, node -> visit(fleet, node));
+            List<Round> started = atEveryNode(fleet, node -> request(fleet, node));
             System.out.println("after Outrider's restart: " + started);
             List<Round> restarted = afterRestart(fleet, quotas);
             System.out.println("after Traefik's restart, with Outrider: " + restarted);
@@ -91,7 +91,7 @@ class LongThrottledEdges {
             fleet.node(number).traefik().start();
             quotas.get(number - 1).hold(fleet.node(number).traefik());
         }
-        return atEveryNode(fleet, node -> visit(fleet, node));
+        return atEveryNode(fleet, node -> request(fleet, node));
     }
 
     private static void pass(Duration time) {
@@ -110,7 +110,7 @@ class LongThrottledEdges {
         fleet.start();
         for (FleetNode node : fleet.nodes()) {
             IntStream.range(0, NAMES)
-                    .forEach(number -> fleet.client(Source.STRANGER).awaitStatus(200, node, visitOf(number)));
+                    .forEach(number -> fleet.client(Source.STRANGER).awaitStatus(200, node, requestOf(number)));
             fleet.nodes().stream()
                     .filter(other -> !other.equals(node))
                     .forEach(other -> Reports.awaitHop(node, other, "proxy"));
@@ -132,25 +132,26 @@ class LongThrottledEdges {
                 .formatted(name, node.name()));
         if (number % 4 == 3) {
             labels.add("traefik.http.routers.%1$s.middlewares=%1$s".formatted(name));
-            labels.add("traefik.http.middlewares.%s.forwardauth.address=%s".formatted(name, LoginServer.STRICT));
+            labels.add("traefik.http.middlewares.%s.forwardauth.address=%s".formatted(name, AuthServer.STRICT));
         }
         node.docker().run(name, labels.toArray(String[]::new));
     }
 
-    private static Visit visitOf(int number) {
-        return Visit.of("https://app" + number + ".example.org/").loggedIn();
+    private static ClientRequest requestOf(int number) {
+        return ClientRequest.of("https://app" + number + ".example.org/").loggedIn();
     }
 
     /**
      * Asks for each name on a new connection until it is served. A client leaves after two seconds, and comes again.
      */
-    private static Round visit(Fleet fleet, FleetNode node) {
+    private static Round request(Fleet fleet, FleetNode node) {
         long began = System.nanoTime();
         Deadline deadline = Deadline.after(GIVEN_UP);
         int failed = 0;
-        try (Visitor client = fleet.newClient(Source.STRANGER)) {
+        try (FleetClient client = fleet.newClient(Source.STRANGER)) {
             for (int served = 0; served < NAMES && !deadline.hasPassed(); ) {
-                Answer response = client.askOnce(node.publicAddress(), visitOf(served), Crowd.TIMEOUT, fleet.trust());
+                ClientResponse response =
+                        client.askOnce(node.publicAddress(), requestOf(served), Crowd.TIMEOUT, fleet.trust());
                 if (response.status() == 200) {
                     served++;
                 } else {

@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Crowd;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.FaultTrial;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.GeneratedFault;
+import org.bolabaden.outrider.endtoend.rig.OverviewLog;
 import org.bolabaden.outrider.endtoend.rig.SlowLink;
-import org.bolabaden.outrider.endtoend.rig.VerdictLog;
 import org.bolabaden.outrider.endtoend.rig.WatchedFleet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -36,7 +36,7 @@ class LongVerdicts {
     // docs/limits.md: clients who give up look like long polls, or like one who has left a page.
     private static final Duration LIMIT_FOR_INNER_PAGES_THAT_HANG = Duration.ofSeconds(30);
     private static final Duration WATCHED_PAST_THE_LIMIT = Duration.ofSeconds(10);
-    private static final Duration VISITS = Duration.ofMinutes(2);
+    private static final Duration LOAD_TIME = Duration.ofMinutes(2);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -87,18 +87,18 @@ class LongVerdicts {
             fleet.start();
             watched.awaitWell();
             Map<FleetNode, Integer> logged = new HashMap<>();
-            Map<FleetNode, VerdictLog> verdicts = new LinkedHashMap<>();
+            Map<FleetNode, OverviewLog> overviews = new LinkedHashMap<>();
             for (FleetNode node : fleet.nodes()) {
                 logged.put(node, node.outrider().log().length());
-                verdicts.put(node, new VerdictLog(node));
+                overviews.put(node, new OverviewLog(node));
             }
 
-            List<Crowd.Seen> visits = visit(watched, Duration.ofMinutes(Long.getLong("outrider.verdicts.minutes")));
+            List<Crowd.Seen> requests = request(watched, Duration.ofMinutes(Long.getLong("outrider.verdicts.minutes")));
 
-            verdicts.values().forEach(VerdictLog::close);
+            overviews.values().forEach(OverviewLog::close);
             List<String> alerts = fleet.nodes().stream()
                     .flatMap(node -> Stream.concat(
-                                    verdicts.get(node).alerts().values().stream()
+                                    overviews.get(node).alerts().values().stream()
                                             .map(JsonNode::toString),
                                     node.outrider()
                                             .log()
@@ -108,17 +108,17 @@ class LongVerdicts {
                             .map(alert -> node + ": " + alert))
                     .distinct()
                     .toList();
-            List<Answer> failed = visits.stream()
+            List<ClientResponse> failed = requests.stream()
                     .map(Crowd.Seen::response)
                     .filter(response -> response.status() != 200)
                     .toList();
-            System.out.printf("%d alarms; %d of %d visits failed%n", alerts.size(), failed.size(), visits.size());
+            System.out.printf("%d alarms; %d of %d visits failed%n", alerts.size(), failed.size(), requests.size());
             assertThat(alerts).isEmpty();
             assertThat(failed).isEmpty();
         }
     }
 
-    private static List<Crowd.Seen> visit(WatchedFleet watched, Duration time) {
+    private static List<Crowd.Seen> request(WatchedFleet watched, Duration time) {
         long began = System.nanoTime();
         long end = began + time.toNanos();
         List<Crowd> all = new ArrayList<>();
@@ -127,9 +127,9 @@ class LongVerdicts {
                     .map(node -> watched.crowdAt(node, Duration.ofSeconds(1), Duration.ofSeconds(10)))
                     .toList();
             all.addAll(crowds);
-            passUntil(Math.min(end, System.nanoTime() + VISITS.toNanos()));
+            passUntil(Math.min(end, System.nanoTime() + LOAD_TIME.toNanos()));
             crowds.forEach(Crowd::close);
-            passUntil(Math.min(end, System.nanoTime() + VISITS.toNanos()));
+            passUntil(Math.min(end, System.nanoTime() + LOAD_TIME.toNanos()));
         }
         return all.stream().flatMap(crowd -> crowd.since(began).stream()).toList();
     }

@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Artefact;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.FleetWithCa;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -39,16 +39,16 @@ class LongWildcardHosts {
 
     @Test
     void statusAsksForDnsAndWithItThePatternGetsOneCertificate() throws IOException {
-        try (FleetWithAuthority site = new FleetWithAuthority(directory, 1)) {
+        try (FleetWithCa site = new FleetWithCa(directory, 1)) {
             FleetNode node = site.fleet.node(1);
             site.letOrder(node);
-            node.outrider().set("discovery", "{ca_file: %s}".formatted(site.authority.root()));
+            node.outrider().set("discovery", "{ca_file: %s}".formatted(site.ca.root()));
             site.fleet.services(ENTRY);
             publish(node, "apps", "HostRegexp(`^.+[.]apps[.]example[.]org$`)", "entryPoints: [websecure]");
             site.fleet.start();
 
             Reports.awaitOutput(node, "status", "*.apps.example.org", "a wildcard needs DNS-01");
-            assertThat(site.authority.issued()).isZero();
+            assertThat(site.ca.issued()).isZero();
 
             node.outrider()
                     .set(
@@ -80,7 +80,7 @@ class LongWildcardHosts {
             fleet.start();
             awaitNamedSites();
 
-            try (SteadyVisitors clients = new SteadyVisitors(fleet)) {
+            try (SteadyClients clients = new SteadyClients(fleet)) {
                 fleet.nodes().forEach(node -> clients.at(node, NAMED));
                 clients.at(fleet.node(1), PREVIEW).at(cedar, Sites.url("pr-7.old"));
 
@@ -118,7 +118,7 @@ class LongWildcardHosts {
                   middlewares:
                     login: {basicAuth: {users: ['%s']}}
                     here: {headers: {customRequestHeaders: {X-Outrider-Copies: this-node-only}}}
-                """.formatted(LoginServer.BASIC_USER));
+                """.formatted(AuthServer.BASIC_USER));
     }
 
     private static void publish(FleetNode node, String name, String rule, String keys) {
@@ -151,7 +151,7 @@ class LongWildcardHosts {
         assertThat(ask(cedar, PREVIEW).status()).isIn(404, 418);
     }
 
-    private Answer ask(FleetNode node, String url) {
+    private ClientResponse ask(FleetNode node, String url) {
         return fleet.client(Source.STRANGER).ask(node, url);
     }
 }

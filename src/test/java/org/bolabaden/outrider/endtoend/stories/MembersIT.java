@@ -15,13 +15,13 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -116,8 +116,8 @@ class MembersIT {
         List.of("intranet", "store").forEach(site -> awaitServed(Source.LAN, birch, Sites.url(site)));
     }
 
-    private static SteadyVisitors clients() {
-        return new SteadyVisitors(fleet).at(alder, foreignAt(alder)).at(birch, foreignAt(birch));
+    private static SteadyClients clients() {
+        return new SteadyClients(fleet).at(alder, foreignAt(alder)).at(birch, foreignAt(birch));
     }
 
     private static void awaitCause(FleetNode node, String... words) {
@@ -127,7 +127,7 @@ class MembersIT {
 
     /** Asks over a new connection, since Traefik chooses a TCP router only once for each. */
     private static int status(Source source, FleetNode node, String url) {
-        try (Visitor client = fleet.newClient(source)) {
+        try (FleetClient client = fleet.newClient(source)) {
             return client.ask(node, url).status();
         }
     }
@@ -145,7 +145,7 @@ class MembersIT {
     @Order(1)
     void aLostStateDirectoryCostsNoRequest() throws IOException {
         eventually(() -> assertThat(birch.haproxy().rendered()).content().contains(":7000"));
-        try (SteadyVisitors clients = clients()) {
+        try (SteadyClients clients = clients()) {
             clients.awaitRounds(2);
             birch.outrider().stop();
             for (Path entry : DirectoryListing.of(birch.installed().pathOf("outrider", "/var/lib/outrider"))) {
@@ -169,7 +169,7 @@ class MembersIT {
     @Test
     @Order(2)
     void aHalfSavedNodeListIsHeldAndNoClientNotices() {
-        try (SteadyVisitors clients = clients()) {
+        try (SteadyClients clients = clients()) {
             birch.installed().registry().edit(_ -> cutShort());
             awaitCause(birch, "a change that removes most nodes needs confirmation", "it lacks 1 of 2 nodes (birch)");
             clients.awaitRounds(5);

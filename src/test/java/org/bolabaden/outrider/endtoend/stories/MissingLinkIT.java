@@ -7,15 +7,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.GuardedSites;
+import org.bolabaden.outrider.endtoend.rig.ProtectedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +40,7 @@ class MissingLinkIT {
         birch = fleet.node(2);
         cedar = fleet.node(3);
         Sites.publish(cedar, "shop");
-        GuardedSites.publish(cedar);
+        ProtectedSites.publish(cedar);
     }
 
     @AfterEach
@@ -61,20 +61,22 @@ class MissingLinkIT {
                 .isEqualTo(via));
     }
 
-    private void assertNoStrangerPassesAGuardAtAlder() {
-        for (String url : GuardedSites.urls()) {
-            GuardedSites.assertGuardedAtTheOwner(fleet, cedar, url);
-            Visit visit = Visit.of(url);
-            for (Visit each : List.of(
-                    visit, visit.with("X-Forwarded-For", Source.LAN.address()), visit.with("X-Outrider-Hop", "1"))) {
-                Answer response = fleet.client(Source.STRANGER).ask(alder, each);
+    private void assertNoStrangerPassesAccessControlAtAlder() {
+        for (String url : ProtectedSites.urls()) {
+            ProtectedSites.assertProtectedAtTheOwner(fleet, cedar, url);
+            ClientRequest request = ClientRequest.of(url);
+            for (ClientRequest each : List.of(
+                    request,
+                    request.with("X-Forwarded-For", Source.LAN.address()),
+                    request.with("X-Outrider-Hop", "1"))) {
+                ClientResponse response = fleet.client(Source.STRANGER).ask(alder, each);
                 assertThat(response.status()).as("%s: %s", each, response).isIn(401, 403, 404, 418);
             }
         }
     }
 
     @Test
-    void nodesThatNeverReachedEachOtherServeEachOthersNamesWithTheClientsAddressUntilTheLinkIsMended()
+    void nodesThatNeverReachedEachOtherServeEachOthersNamesWithTheClientsAddressUntilTheLinkIsFixed()
             throws IOException {
         threeNodes();
         Sites.publish(alder, "blog");
@@ -83,13 +85,13 @@ class MissingLinkIT {
 
         Reports.awaitClientsAddress(fleet, alder, Sites.url("shop"));
         Reports.awaitClientsAddress(fleet, cedar, Sites.url("blog"));
-        GuardedSites.urls().forEach(url -> fleet.client(Source.LAN).awaitStatus(200, alder, url));
-        assertNoStrangerPassesAGuardAtAlder();
+        ProtectedSites.urls().forEach(url -> fleet.client(Source.LAN).awaitStatus(200, alder, url));
+        assertNoStrangerPassesAccessControlAtAlder();
         assertThat(Reports.awaitOutput(alder, "status", "sites are up; no direct link to cedar"))
                 .contains("birch")
                 .doesNotContain("is down", "cedar does not answer");
 
-        try (SteadyVisitors clients = new SteadyVisitors(fleet).at(alder, Sites.url("shop"))) {
+        try (SteadyClients clients = new SteadyClients(fleet).at(alder, Sites.url("shop"))) {
             clients.awaitRounds(2);
             bothWays(fleet.network()::undeafen);
             awaitDetour("");
@@ -114,7 +116,7 @@ class MissingLinkIT {
         assertThat(fleet.client(Source.STRANGER).ask(alder, Sites.url("shop")).seen("node"))
                 .isEqualTo(cedar.name());
         fleet.client(Source.LAN).awaitStatus(200, alder, Sites.url("list"));
-        assertNoStrangerPassesAGuardAtAlder();
+        assertNoStrangerPassesAccessControlAtAlder();
         Reports.awaitOutput(alder, "peers", "no direct link: its status is relayed through birch");
         Reports.awaitOutput(alder, "discovered", "no direct link: requests are relayed through birch");
 

@@ -13,18 +13,19 @@ import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * birch gets another address and then another name, while clients ask both nodes for its open site and its protected one.
+ * birch gets another address and then another name, while clients ask both nodes for its open site and its protected
+ * one.
  */
 @Tag("long")
 class MovedNodeIT {
     private static final String NEW_ADDRESS = "10.99.0.13";
-    private static final String GUARDED = """
+    private static final String PROTECTED = """
             http:
               routers: {office: {rule: 'Host(`office.example.org`)', service: office, middlewares: [office], tls: {}}}
               middlewares: {office: {ipAllowList: {sourceRange: [%s/32]}}}
@@ -38,12 +39,12 @@ class MovedNodeIT {
             FleetNode birch = fleet.node(2);
             Sites.publish(alder, "wiki");
             Sites.publish(birch, "blog");
-            birch.label("office", GUARDED.formatted(Source.STRANGER.address(), birch.service("office")));
+            birch.label("office", PROTECTED.formatted(Source.STRANGER.address(), birch.service("office")));
             fleet.start();
             List.of("blog", "office").forEach(site -> Reports.awaitClientsAddress(fleet, alder, Sites.url(site)));
             Reports.awaitClientsAddress(fleet, birch, Sites.url("wiki"));
             String since = route(alder, "since");
-            try (SteadyVisitors clients = new SteadyVisitors(fleet)) {
+            try (SteadyClients clients = new SteadyClients(fleet)) {
                 fleet.nodes()
                         .forEach(node -> clients.at(node, Sites.url("blog"), Sites.url("office"), Sites.url("wiki")));
 
@@ -56,7 +57,7 @@ class MovedNodeIT {
         }
     }
 
-    private static void changeAddress(Fleet fleet, SteadyVisitors clients) {
+    private static void changeAddress(Fleet fleet, SteadyClients clients) {
         FleetNode alder = fleet.node(1);
         FleetNode birch = fleet.node(2);
         fleet.network().ip(birch.name(), "addr add " + NEW_ADDRESS + "/24 dev eth0");
@@ -74,7 +75,7 @@ class MovedNodeIT {
         clients.awaitRounds(20);
     }
 
-    private static void rename(Fleet fleet, SteadyVisitors clients) {
+    private static void rename(Fleet fleet, SteadyClients clients) {
         FleetNode alder = fleet.node(1);
         fleet.services(nodes("beech"), "");
         eventually(

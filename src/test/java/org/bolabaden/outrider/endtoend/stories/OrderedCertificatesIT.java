@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.acceptance.PublicDns;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.FleetWithAuthority;
+import org.bolabaden.outrider.endtoend.rig.FleetWithCa;
 import org.bolabaden.outrider.endtoend.rig.KeptLoad;
 import org.bolabaden.outrider.endtoend.rig.Reports;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,7 @@ class OrderedCertificatesIT {
 
     @Test
     void oneOrderANameByHttpServesTraefikAndHaproxyAndRenewalsFailNoRequest() throws IOException {
-        try (FleetWithAuthority site = new FleetWithAuthority(directory, 3, true)) {
+        try (FleetWithCa site = new FleetWithCa(directory, 3, true)) {
             List<FleetNode> nodes = site.fleet.nodes();
             FleetNode birch = nodes.get(1);
             FleetNode cedar = nodes.get(2);
@@ -59,23 +59,23 @@ class OrderedCertificatesIT {
                     .contains(
                             "at-birch.example.org: validated by http-01",
                             "at-cedar.example.org: validated by http-01"));
-            assertThat(site.authority.issued()).isEqualTo(3);
+            assertThat(site.ca.issued()).isEqualTo(3);
             int renewals = Integer.getInteger("outrider.renewals", 1);
             try (KeptLoad load =
-                    new KeptLoad(site.fleet, Visit.of("https://" + FleetWithAuthority.SHOP + "/"), birch, cedar)) {
+                    new KeptLoad(site.fleet, ClientRequest.of("https://" + FleetWithCa.SHOP + "/"), birch, cedar)) {
                 for (int done = 0; done < renewals; done++) {
                     assertThat(nodes.get(done % 3)
                                     .outrider()
-                                    .run("certificates", "--renew", FleetWithAuthority.SHOP)
+                                    .run("certificates", "--renew", FleetWithCa.SHOP)
                                     .text())
-                            .contains(FleetWithAuthority.SHOP);
+                            .contains(FleetWithCa.SHOP);
                     shown = site.awaitAllShowAnother(shown);
                 }
                 System.out.printf(
                         "%d renewals, %d requests, %d a second%n", renewals, load.answered(), load.perSecond());
                 assertThat(load.failures()).isEmpty();
             }
-            assertThat(site.authority.issued()).isEqualTo(3 + renewals);
+            assertThat(site.ca.issued()).isEqualTo(3 + renewals);
             Reports.eventually(() ->
                     assertThat(cedar.dynamic().resolve("outrider-orders.yaml")).doesNotExist());
             assertThat(site.logs()).doesNotContain("_fault", "certificate_challenges_unanswered");
@@ -87,7 +87,7 @@ class OrderedCertificatesIT {
         }
     }
 
-    private static void theAccountsKeyStaysAtHome(FleetNode node, FleetWithAuthority site) throws IOException {
+    private static void theAccountsKeyStaysAtHome(FleetNode node, FleetWithCa site) throws IOException {
         Path account = node.directory().resolve("state/certificates/orders/account.pem");
         String secret = Files.readAllLines(account).get(2);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(account)))
@@ -97,7 +97,7 @@ class OrderedCertificatesIT {
                     .containsExactly(account);
         }
         assertThat(node.outrider().get("/api/v1/certificates").body())
-                .contains(FleetWithAuthority.SHOP)
+                .contains(FleetWithCa.SHOP)
                 .doesNotContain(secret);
     }
 
@@ -105,12 +105,11 @@ class OrderedCertificatesIT {
         try (Stream<Path> files = Files.walk(directory)) {
             assertThat(files.filter(Files::isRegularFile)
                             .filter(file ->
-                                    !file.startsWith(directory.resolve("pebble")) && has(file, Authority.EXTERNAL_KEY)))
+                                    !file.startsWith(directory.resolve("pebble")) && has(file, PebbleCa.EXTERNAL_KEY)))
                     .containsExactly(directory.resolve("eab.key"));
         }
         assertThat(List.of("/api/v1/certificates", "/api/v1/status", "/metrics"))
-                .allSatisfy(
-                        path -> assertThat(node.outrider().get(path).body()).doesNotContain(Authority.EXTERNAL_KEY));
+                .allSatisfy(path -> assertThat(node.outrider().get(path).body()).doesNotContain(PebbleCa.EXTERNAL_KEY));
     }
 
     private static boolean has(Path file, String text) {
@@ -123,8 +122,8 @@ class OrderedCertificatesIT {
 
     @Test
     @Tag("long")
-    void sevenNodesThatStartAtOnceMakeOneOrderByDnsAndANewOneFetchesItWhileTheAuthorityIsDown() throws IOException {
-        try (FleetWithAuthority site = new FleetWithAuthority(directory, 7)) {
+    void sevenNodesThatStartAtOnceMakeOneOrderByDnsAndANewOneFetchesItWhileTheCaIsDown() throws IOException {
+        try (FleetWithCa site = new FleetWithCa(directory, 7)) {
             List<FleetNode> nodes = site.fleet.nodes();
             for (FleetNode node : nodes) {
                 site.letOrder(node);
@@ -141,9 +140,9 @@ class OrderedCertificatesIT {
             nodes.forEach(node -> Reports.eventually(
                     () -> assertThat(node.outrider().log()).as(site::logs).contains("certificate_taken")));
             assertThat(site.logs()).contains("*.example.org, example.org: validated by dns-01");
-            assertThat(site.authority.issued()).as(site::logs).isOne();
+            assertThat(site.ca.issued()).as(site::logs).isOne();
 
-            site.authority.stop();
+            site.ca.stop();
             FleetNode fresh = nodes.getLast();
             fresh.outrider().kill();
             Files.delete(fresh.dynamic().resolve("outrider-certificates.yaml"));
@@ -158,17 +157,17 @@ class OrderedCertificatesIT {
     @Test
     @Tag("long")
     void theSwitchFromTraefiksResolverFailsNoRequest() throws Exception {
-        try (FleetWithAuthority site = new FleetWithAuthority(directory, 1)) {
+        try (FleetWithCa site = new FleetWithCa(directory, 1)) {
             FleetNode node = site.fleet.node(1);
-            node.traefik().through("env", "LEGO_CA_CERTIFICATES=" + site.authority.own());
+            node.traefik().through("env", "LEGO_CA_CERTIFICATES=" + site.ca.own());
             node.traefik()
                     .settings(
                             "api: {}\ncertificatesResolvers: {own: {acme: {email: admin@example.org, caServer: '%s', storage: acme.json, keyType: EC256, tlsChallenge: {}}}}"
-                                    .formatted(FleetWithAuthority.DIRECTORY));
+                                    .formatted(FleetWithCa.DIRECTORY));
             node.label(
                     "resolver",
                     "http: {routers: {orders: {rule: 'Host(`none.example.org`)', service: noop@internal, tls: {certResolver: own, domains: [{main: %s}]}}}}"
-                            .formatted(FleetWithAuthority.SHOP));
+                            .formatted(FleetWithCa.SHOP));
             site.fleet.start();
             site.awaitTrusted(node);
             List<String> responses = new ArrayList<>();
@@ -177,14 +176,14 @@ class OrderedCertificatesIT {
             Path delivered = node.dynamic().resolve("outrider-certificates.yaml");
             await().atMost(Daemon.TIMEOUT)
                     .pollInSameThread()
-                    .until(() -> responses.add(site.visit(node)) && has(delivered, "BEGIN CERTIFICATE"));
+                    .until(() -> responses.add(site.request(node)) && has(delivered, "BEGIN CERTIFICATE"));
             node.unlabel("resolver");
-            IntStream.range(0, 20).forEach(again -> responses.add(site.visit(node)));
+            IntStream.range(0, 20).forEach(again -> responses.add(site.request(node)));
 
             assertThat(responses).containsOnly("200");
-            assertThat(site.authority.issued()).isEqualTo(2);
+            assertThat(site.ca.issued()).isEqualTo(2);
             // upgrade.sh drains a node for this step. The new Traefik needs neither the CA nor Outrider.
-            site.authority.stop();
+            site.ca.stop();
             node.outrider().stop();
             node.traefik().settings("api: {}").restart();
             site.awaitTrusted(node);

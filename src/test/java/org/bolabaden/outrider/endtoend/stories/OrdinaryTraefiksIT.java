@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.BothHops;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,8 +53,8 @@ class OrdinaryTraefiksIT {
     private void assertServedEverywhere(Source source) {
         BothHops.awaitWays(fleet);
         for (FleetNode owner : fleet.nodes()) {
-            Visit visit = Visit.of(Sites.url(site(owner))).loggedIn();
-            Answer response = fleet.client(source).awaitStatus(200, BothHops.otherThan(fleet, owner), visit);
+            ClientRequest request = ClientRequest.of(Sites.url(site(owner))).loggedIn();
+            ClientResponse response = fleet.client(source).awaitStatus(200, BothHops.otherThan(fleet, owner), request);
             assertThat(response.seen("node")).isEqualTo(owner.name());
             assertThat(response.seen("x-forwarded-for")).startsWith(source.address());
             assertThat(Reports.discovered(owner).path("at_home")).isEmpty();
@@ -102,8 +102,8 @@ class OrdinaryTraefiksIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{forwardAuth: {address: '" + LoginServer.STRICT + "', trustForwardHeader: true}}",
-                "{basicAuth: {users: ['" + LoginServer.BASIC_USER + "']}}"
+                "{forwardAuth: {address: '" + AuthServer.STRICT + "', trustForwardHeader: true}}",
+                "{basicAuth: {users: ['" + AuthServer.BASIC_USER + "']}}"
             })
     void theEntryPointAsksForALogin(String login) throws IOException {
         setUp("http: {middlewares: [guard@file]}", "http: {middlewares: {guard: " + login + "}}", "tls: {}");
@@ -127,7 +127,7 @@ class OrdinaryTraefiksIT {
     void traefikSeesNoFileOfOutridersButItsDynamicDirectory() throws IOException {
         setUp("", "", "tls: {}");
         for (FleetNode node : fleet.nodes()) {
-            node.write("etc/nodes-ca.pem", Files.readString(fleet.pki().authority()));
+            node.write("etc/nodes-ca.pem", Files.readString(fleet.pki().ca()));
             node.outrider().set("discovery", "{ca_file: nodes-ca.pem}");
             node.traefik().mounting("-t tmpfs none " + node.directory().resolve("etc"));
         }

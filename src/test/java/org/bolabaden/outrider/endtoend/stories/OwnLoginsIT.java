@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,7 +56,7 @@ class OwnLoginsIT {
                     wild: {rule: 'Host(`*.wild.example.org`)', tls: {}, service: own, middlewares: [login]}
                     either: {rule: 'Host(`x.example.org`) || Host(`*.either.example.org`)', priority: 5, tls: {}, service: own, middlewares: [login]}
                     old: {rule: 'Host(`y.example.org`, `old.example.org`)', ruleSyntax: v2, priority: 5, tls: {}, service: own, middlewares: [login]}
-                """.formatted(LoginServer.BASIC_USER, node.service("own")));
+                """.formatted(AuthServer.BASIC_USER, node.service("own")));
         node.write("dynamic/more.toml", """
                 [http.routers]
                 inline = { rule = "Host(`inline.example.org`)", priority = 5, tls = {}, service = "own", middlewares = ["login"] }
@@ -82,11 +82,11 @@ class OwnLoginsIT {
     @ParameterizedTest
     @FieldSource("HOSTS")
     void theLoginHolds(String host) {
-        Visit visit = Visit.of("https://" + host + "/");
-        Visitor stranger = fleet.client(Source.STRANGER);
+        ClientRequest request = ClientRequest.of("https://" + host + "/");
+        FleetClient stranger = fleet.client(Source.STRANGER);
 
-        assertThat(stranger.ask(node, visit).status()).isEqualTo(401);
-        assertThat(stranger.ask(node, visit.loggedIn()).status()).isEqualTo(200);
+        assertThat(stranger.ask(node, request).status()).isEqualTo(401);
+        assertThat(stranger.ask(node, request.loggedIn()).status()).isEqualTo(200);
         assertThat(stranger.ask(node, "http://" + host + "/").reachedContainer())
                 .isFalse();
     }

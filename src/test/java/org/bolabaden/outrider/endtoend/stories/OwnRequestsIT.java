@@ -17,12 +17,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.junit.jupiter.api.AfterAll;
@@ -57,16 +57,16 @@ class OwnRequestsIT {
         alder = fleet.node(1);
         birch = fleet.node(2);
         // An installed Traefik cannot read the test's files, so it gets the CA as text.
-        String options = PassedSites.tlsOptions(fleet)
+        String options = PassthroughSites.tlsOptions(fleet)
                 .replace(
-                        fleet.pki().authority().toString(),
-                        '"' + Files.readString(fleet.pki().authority()).replace("\n", "\\n") + '"');
+                        fleet.pki().ca().toString(),
+                        '"' + Files.readString(fleet.pki().ca()).replace("\n", "\\n") + '"');
         fleet.nodes().forEach(node -> node.label("visitors", options));
         Stream.of("forum", "shop", "rpc", "wiki", "unit").forEach(OwnRequestsIT::run);
         run(
                 "admin",
                 "traefik.http.routers.admin.middlewares=staff",
-                "traefik.http.middlewares.staff.basicauth.users=" + LoginServer.BASIC_USER);
+                "traefik.http.middlewares.staff.basicauth.users=" + AuthServer.BASIC_USER);
         run("office", "traefik.http.routers.office.tls.options=visitors@file");
         run("hook", GoneSitesIT.rule("hook") + " && Path(`/deploy`)");
         run("shy", "outrider.check=off");
@@ -130,7 +130,7 @@ class OwnRequestsIT {
         alder.serve(9419, (request, connection) -> {
             AUTH_SERVER.acquireUninterruptibly();
             AUTH_SERVER.release();
-            return new LoginServer().answer(request, connection);
+            return new AuthServer().answer(request, connection);
         });
         run(
                 site,

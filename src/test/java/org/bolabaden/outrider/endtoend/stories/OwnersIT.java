@@ -59,7 +59,7 @@ class OwnersIT {
                 .set(
                         "discovery",
                         "{ca_file: %s, docker: 'unix://%s'}"
-                                .formatted(fleet.pki().authority(), docker.socket()));
+                                .formatted(fleet.pki().ca(), docker.socket()));
         ledger = cedar.serveContainers(LEDGER);
         run(cedar, "ledger", "ledger", copies("one-at-a-time"), Sites.serviceAt(LEDGER));
         Stream.of("shop", "vault").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
@@ -215,7 +215,7 @@ class OwnersIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void aDeadNodesNameGoesToItsRescueAndItsGuardedNameToNoEarlierClaim() {
+    void aDeadNodesNameGoesToItsRescueAndItsProtectedNameToNoEarlierClaim() {
         Stream.of("vault", "blog").forEach(site -> run(birch, site, site + "-other", OPEN, birch.service(site)));
         eventually(() ->
                 assertThat(told(alder, "route_contested", "blog.example.org")).isOne());

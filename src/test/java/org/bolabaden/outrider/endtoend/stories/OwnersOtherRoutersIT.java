@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +68,7 @@ class OwnersOtherRoutersIT {
     }
 
     @Test
-    void aMiddlewareOfTheUsersKeepsANameThatOutriderOffers() throws IOException {
+    void aMiddlewareOfTheUsersKeepsANameThatOutriderShares() throws IOException {
         try (Fleet fleet = new Fleet(directory, 2)) {
             FleetNode node = fleet.node(1);
             // Traefik takes the first definition of a name, and this file comes after Outrider's.
@@ -77,7 +77,7 @@ class OwnersOtherRoutersIT {
             Sites.publish(node, "plain", "entryPoints: [web], middlewares: [http-to-https-redirect-simple]");
             Sites.publish(fleet.node(2), "shop");
             fleet.start();
-            Visitor stranger = fleet.client(Source.STRANGER);
+            FleetClient stranger = fleet.client(Source.STRANGER);
 
             stranger.awaitStatus(200, node, Sites.url("shop"));
 

@@ -6,17 +6,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
@@ -54,7 +54,7 @@ class PassThroughIT {
         alder.traefik().line("3.0").entryPoints(entryPoints("db: {address: ':5432'" + TRUSTS));
         birch.traefik().line("3.6").entryPoints(entryPoints("postgres: {address: ':5432'" + TRUSTS));
         cedar.traefik().line("3.7").entryPoints(entryPoints("dns: {address: ':53/udp'}"));
-        fleet.nodes().forEach(node -> node.label("visitors", PassedSites.tlsOptions(fleet)));
+        fleet.nodes().forEach(node -> node.label("visitors", PassthroughSites.tlsOptions(fleet)));
         fleet.nodes().forEach(PassThroughIT::publishKinds);
         fleet.start();
     }
@@ -66,11 +66,11 @@ class PassThroughIT {
     /** The names end in the node's number: one with the node's name in it would be the node's own. */
     private static void publishKinds(FleetNode node) {
         int number = fleet.nodes().indexOf(node) + 1;
-        String plain = PassedSites.address(node, "plain", false);
-        PassedSites.publish(node, "store" + number);
-        PassedSites.publish(node, "raw" + number, "", "tls: {}", plain);
-        PassedSites.publish(node, "list" + number, "", "tls: {}, middlewares: [list" + number + "-lan]", plain);
-        PassedSites.publish(node, "rule" + number, " && ClientIP(`10.99.0.48/28`)", "tls: {}", plain);
+        String plain = PassthroughSites.address(node, "plain", false);
+        PassthroughSites.publish(node, "store" + number);
+        PassthroughSites.publish(node, "raw" + number, "", "tls: {}", plain);
+        PassthroughSites.publish(node, "list" + number, "", "tls: {}, middlewares: [list" + number + "-lan]", plain);
+        PassthroughSites.publish(node, "rule" + number, " && ClientIP(`10.99.0.48/28`)", "tls: {}", plain);
         Sites.publish(node, "card" + number, "tls: {options: visitors}");
     }
 
@@ -81,11 +81,11 @@ class PassThroughIT {
         }
     }
 
-    private static Answer ask(Source source, FleetNode node, Visit visit) {
-        return PassedSites.ask(fleet, source, node, visit);
+    private static ClientResponse ask(Source source, FleetNode node, ClientRequest request) {
+        return PassthroughSites.ask(fleet, source, node, request);
     }
 
-    private static String outcome(Answer response) {
+    private static String outcome(ClientResponse response) {
         return response.reachedContainer()
                 ? response.toString()
                 : "refused " + (response.status() == 418 ? 404 : response.status());
@@ -96,17 +96,17 @@ class PassThroughIT {
     void everyNodeAnswersAsTheOwnerDoes(String kind, int stranger, int lan) {
         for (int number = 1; number <= 3; number++) {
             FleetNode owner = fleet.node(number);
-            Visit bare = Visit.of(Sites.url(kind.replace("+", "") + number));
-            Visit visit = kind.endsWith("+") ? bare.withCertificate() : bare;
+            ClientRequest bare = ClientRequest.of(Sites.url(kind.replace("+", "") + number));
+            ClientRequest request = kind.endsWith("+") ? bare.withCertificate() : bare;
             Map.of(Source.STRANGER, stranger, Source.LAN, lan)
                     .forEach((source, status) -> Reports.eventually(() -> {
-                        Answer right = ask(source, owner, visit);
+                        ClientResponse right = ask(source, owner, request);
                         assertThat(right.status() == 418 ? 404 : right.status())
-                                .as("%s at its owner", visit)
+                                .as("%s at its owner", request)
                                 .isEqualTo(status);
                         fleet.nodes()
-                                .forEach(node -> assertThat(outcome(ask(source, node, visit)))
-                                        .as(() -> source + ", " + visit + " at " + node + ": "
+                                .forEach(node -> assertThat(outcome(ask(source, node, request)))
+                                        .as(() -> source + ", " + request + " at " + node + ": "
                                                 + Reports.discovered(node).path("passed"))
                                         .isEqualTo(outcome(right)));
                     }));
@@ -114,7 +114,7 @@ class PassThroughIT {
     }
 
     @Test
-    void aPassedNameIsWellOnceItsRouterIsReadBack() {
+    void aPassthroughNameIsWellOnceItsRouterIsReadBack() {
         for (FleetNode node : fleet.nodes()) {
             for (String site : List.of("raw1", "raw2", "raw3")) {
                 Reports.eventually(() -> assertThat(node.outrider()
@@ -130,13 +130,13 @@ class PassThroughIT {
     }
 
     @Test
-    void aConnectionThatIsReusedForAPassedHostGets421() {
+    void aConnectionThatIsReusedForAPassthroughHostGets421() {
         Sites.publish(birch, "wiki");
         for (FleetNode node : fleet.nodes()) {
             int other = (fleet.nodes().indexOf(node) + 1) % 3 + 1;
             for (String site : List.of(
                     "card" + other, "store" + other, "store" + (fleet.nodes().indexOf(node) + 1))) {
-                Visit reused = Visit.of(Sites.url("wiki")).with("Host", site + ".example.org");
+                ClientRequest reused = ClientRequest.of(Sites.url("wiki")).with("Host", site + ".example.org");
 
                 fleet.client(Source.STRANGER).awaitStatus(421, node, reused);
             }
@@ -145,18 +145,21 @@ class PassThroughIT {
 
     @Test
     void anotherPortIsServedWhereANodeHasAnEntryPointThere() {
-        PassedSites.publish(alder, "sql", "", "entryPoints: [db], tls: {}", PassedSites.address(alder, "sql", false));
+        PassthroughSites.publish(
+                alder, "sql", "", "entryPoints: [db], tls: {}", PassthroughSites.address(alder, "sql", false));
 
-        Reports.eventually(() -> assertThat(ask(Source.STRANGER, birch, Visit.of("https://sql.example.org:5432/"))
-                        .container())
-                .isEqualTo("sql"));
-        PassedSites.awaitReason(cedar, "sql", "no entry point at port 5432");
-        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("sql"))).reachedContainer())
+        Reports.eventually(
+                () -> assertThat(ask(Source.STRANGER, birch, ClientRequest.of("https://sql.example.org:5432/"))
+                                .container())
+                        .isEqualTo("sql"));
+        PassthroughSites.awaitReason(cedar, "sql", "no entry point at port 5432");
+        assertThat(ask(Source.STRANGER, birch, ClientRequest.of(Sites.url("sql")))
+                        .reachedContainer())
                 .isFalse();
     }
 
     @Test
-    void discoveredListsWhatIsPassedAndWhyTheRestStaysAtHome() {
+    void discoveredListsWhatIsPassedThroughAndWhyTheRestStaysAtHome() {
         cedar.label("kept", """
                 tcp:
                   routers:
@@ -169,7 +172,7 @@ class PassThroughIT {
                 """);
         Reports.eventually(() ->
                 assertThat(Reports.discovered(cedar).path("at_home").toString()).contains("resolver"));
-        PassedSites.awaitServed(fleet, cedar, "store1", alder);
+        PassthroughSites.awaitServed(fleet, cedar, "store1", alder);
 
         String text = Reports.awaitOutput(cedar, "discovered", "resolver@file", "ssh@file");
 
@@ -184,21 +187,22 @@ class PassThroughIT {
 
     @Test
     void anHttpNameOfAnotherNodeDoesNotTakeALocalTcpRouters() {
-        PassedSites.publish(birch, "mail");
-        PassedSites.awaitServed(fleet, cedar, "mail", birch);
+        PassthroughSites.publish(birch, "mail");
+        PassthroughSites.awaitServed(fleet, cedar, "mail", birch);
 
         Sites.publish(alder, "mail");
         Sites.awaitHeard(fleet, alder, birch);
 
-        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("mail"))).seen("node"))
+        assertThat(ask(Source.STRANGER, birch, ClientRequest.of(Sites.url("mail")))
+                        .seen("node"))
                 .isEqualTo("birch");
         assertThat(Reports.whyNotServed(birch, alder, "mail.example.org")).contains("a TCP router of this node");
-        PassedSites.awaitServed(fleet, cedar, "mail", alder);
+        PassthroughSites.awaitServed(fleet, cedar, "mail", alder);
 
         alder.unlabel("mail");
 
-        PassedSites.awaitServed(fleet, cedar, "mail", birch);
-        PassedSites.awaitServed(fleet, alder, "mail", birch);
+        PassthroughSites.awaitServed(fleet, cedar, "mail", birch);
+        PassthroughSites.awaitServed(fleet, alder, "mail", birch);
     }
 
     @Test
@@ -211,19 +215,20 @@ class PassThroughIT {
                 """.formatted(alder.service("badge")));
         Sites.awaitHeard(fleet, alder, cedar);
 
-        PassedSites.publish(birch, "badge", "", "tls: {}", PassedSites.address(birch, "badge", false));
+        PassthroughSites.publish(birch, "badge", "", "tls: {}", PassthroughSites.address(birch, "badge", false));
 
-        PassedSites.awaitReason(cedar, "badge", "a router of alder takes the same name");
-        assertThat(ask(Source.STRANGER, cedar, Visit.of(Sites.url("badge"))).reachedContainer())
+        PassthroughSites.awaitReason(cedar, "badge", "a router of alder takes the same name");
+        assertThat(ask(Source.STRANGER, cedar, ClientRequest.of(Sites.url("badge")))
+                        .reachedContainer())
                 .isFalse();
     }
 
     @Test
     void aServiceOfServicesYamlDoesNotGoRoundTheListOfATcpRouter() {
-        PassedSites.publish(
-                birch, "safe", "", "tls: {}, middlewares: [safe-lan]", PassedSites.address(birch, "safe", false));
-        Reports.eventually(() -> assertThat(
-                        ask(Source.LAN, cedar, Visit.of(Sites.url("safe"))).container())
+        PassthroughSites.publish(
+                birch, "safe", "", "tls: {}, middlewares: [safe-lan]", PassthroughSites.address(birch, "safe", false));
+        Reports.eventually(() -> assertThat(ask(Source.LAN, cedar, ClientRequest.of(Sites.url("safe")))
+                        .container())
                 .isEqualTo("safe"));
 
         fleet.services(
@@ -231,9 +236,10 @@ class PassThroughIT {
                         .formatted("birch:" + EchoApplication.PORT));
 
         fleet.client(Source.STRANGER).awaitStatus(200, birch, Sites.url("written"));
-        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("safe"))).reachedContainer())
+        assertThat(ask(Source.STRANGER, birch, ClientRequest.of(Sites.url("safe")))
+                        .reachedContainer())
                 .isFalse();
-        assertThat(ask(Source.LAN, birch, Visit.of(Sites.url("safe"))).container())
+        assertThat(ask(Source.LAN, birch, ClientRequest.of(Sites.url("safe"))).container())
                 .isEqualTo("safe");
         assertThat(birch.outrider().log()).contains("your TCP router 'safe@file'");
 
@@ -247,55 +253,56 @@ class PassThroughIT {
     @Test
     void aCopyWithoutTheAddressListDoesNotStandInForTheOwner() {
         WebServer first = alder.serveContainers(9101);
-        PassedSites.publish(alder, "vault", "", "tls: {}, middlewares: [vault-lan]", "127.0.0.1:9101");
-        Reports.eventually(() -> assertThat(
-                        ask(Source.LAN, cedar, Visit.of(Sites.url("vault"))).seen("node"))
+        PassthroughSites.publish(alder, "vault", "", "tls: {}, middlewares: [vault-lan]", "127.0.0.1:9101");
+        Reports.eventually(() -> assertThat(ask(Source.LAN, cedar, ClientRequest.of(Sites.url("vault")))
+                        .seen("node"))
                 .isEqualTo("alder"));
-        PassedSites.publish(birch, "vault", "", "tls: {}", PassedSites.address(birch, "vault", false));
-        PassedSites.awaitServed(fleet, birch, "vault", birch);
+        PassthroughSites.publish(birch, "vault", "", "tls: {}", PassthroughSites.address(birch, "vault", false));
+        PassthroughSites.awaitServed(fleet, birch, "vault", birch);
 
         first.close();
         Sites.awaitHeard(fleet, birch, cedar);
         Sites.awaitHeard(fleet, alder, cedar);
 
-        assertThat(PassedSites.entry(cedar, "vault").path("nodes").toString())
+        assertThat(PassthroughSites.entry(cedar, "vault").path("nodes").toString())
                 .contains("alder")
                 .doesNotContain("birch");
-        assertThat(ask(Source.STRANGER, cedar, Visit.of(Sites.url("vault"))).reachedContainer())
+        assertThat(ask(Source.STRANGER, cedar, ClientRequest.of(Sites.url("vault")))
+                        .reachedContainer())
                 .isFalse();
     }
 
     @Test
     void copiesFailOverWhenTheFirstStopsListeningAndWhenItsRouterGoes() {
         WebServer first = alder.serveContainers(9100);
-        PassedSites.publish(alder, "cache", "", "tls: {}", "127.0.0.1:9100");
-        PassedSites.awaitServed(fleet, cedar, "cache", alder);
-        PassedSites.publish(birch, "cache", "", "tls: {}", PassedSites.address(birch, "cache", false));
+        PassthroughSites.publish(alder, "cache", "", "tls: {}", "127.0.0.1:9100");
+        PassthroughSites.awaitServed(fleet, cedar, "cache", alder);
+        PassthroughSites.publish(birch, "cache", "", "tls: {}", PassthroughSites.address(birch, "cache", false));
         Reports.eventually(() ->
-                assertThat(PassedSites.entry(alder, "cache").path("nodes")).hasSize(2));
+                assertThat(PassthroughSites.entry(alder, "cache").path("nodes")).hasSize(2));
         Sites.awaitHeard(fleet, birch, cedar);
-        PassedSites.awaitServed(fleet, cedar, "cache", alder);
+        PassthroughSites.awaitServed(fleet, cedar, "cache", alder);
 
         first.close();
-        PassedSites.awaitServed(fleet, cedar, "cache", birch);
-        PassedSites.awaitServed(fleet, alder, "cache", birch);
+        PassthroughSites.awaitServed(fleet, cedar, "cache", birch);
+        PassthroughSites.awaitServed(fleet, alder, "cache", birch);
 
         alder.serveContainers(9100);
-        PassedSites.awaitServed(fleet, alder, "cache", alder);
-        PassedSites.awaitServed(fleet, cedar, "cache", alder);
+        PassthroughSites.awaitServed(fleet, alder, "cache", alder);
+        PassthroughSites.awaitServed(fleet, cedar, "cache", alder);
 
         alder.unlabel("cache");
-        PassedSites.awaitServed(fleet, cedar, "cache", birch);
-        PassedSites.awaitServed(fleet, alder, "cache", birch);
+        PassthroughSites.awaitServed(fleet, cedar, "cache", birch);
+        PassthroughSites.awaitServed(fleet, alder, "cache", birch);
     }
 
     @Test
-    void statusExplainAndDrainsKnowAPassedName() {
-        PassedSites.publish(alder, "files");
-        PassedSites.awaitServed(fleet, cedar, "files", alder);
+    void statusExplainAndDrainsKnowAPassthroughName() {
+        PassthroughSites.publish(alder, "files");
+        PassthroughSites.awaitServed(fleet, cedar, "files", alder);
         assertThat(cedar.outrider().run("drain", "files.example.org/alder:443").text())
                 .contains("no other backend is healthy");
-        PassedSites.publish(birch, "files");
+        PassthroughSites.publish(birch, "files");
         Sites.awaitHeard(fleet, birch, cedar);
         Sites.awaitHeard(fleet, birch, alder);
         assertThat(cedar.outrider().run("explain", "files.example.org").text())
@@ -310,15 +317,15 @@ class PassThroughIT {
                 .isZero();
 
         assertThat(List.of(birch, cedar))
-                .allSatisfy(node -> assertThat(ask(Source.STRANGER, node, Visit.of(Sites.url("files")))
+                .allSatisfy(node -> assertThat(ask(Source.STRANGER, node, ClientRequest.of(Sites.url("files")))
                                 .seen("node"))
                         .isEqualTo("birch"));
-        PassedSites.awaitServed(fleet, alder, "files", birch);
+        PassthroughSites.awaitServed(fleet, alder, "files", birch);
         assertThat(birch.outrider()
                         .run("undrain", "files.example.org/alder:443")
                         .exit())
                 .isZero();
-        PassedSites.awaitServed(fleet, cedar, "files", alder);
+        PassthroughSites.awaitServed(fleet, cedar, "files", alder);
     }
 
     @Test
@@ -336,36 +343,37 @@ class PassThroughIT {
     @Test
     void withOneAtATimeTheStandbysNodePassesItsOwnClientsOnToo() {
         WebServer first = alder.serveContainers(9102);
-        PassedSites.publish(alder, "books", "", "tls: {}", "127.0.0.1:9102");
-        PassedSites.awaitServed(fleet, cedar, "books", alder);
+        PassthroughSites.publish(alder, "books", "", "tls: {}", "127.0.0.1:9102");
+        PassthroughSites.awaitServed(fleet, cedar, "books", alder);
         birch.label("turns", """
                 http:
                   middlewares: {turns: {headers: {customRequestHeaders: {X-Outrider-Copies: one-at-a-time}}}}
                   routers: {turns: {rule: 'Host(`books.example.org`)', entryPoints: [web], service: noop@internal, middlewares: [turns]}}
                 """);
-        PassedSites.publish(birch, "books", "", "tls: {}", PassedSites.address(birch, "books", false));
+        PassthroughSites.publish(birch, "books", "", "tls: {}", PassthroughSites.address(birch, "books", false));
         Reports.eventually(() ->
-                assertThat(PassedSites.entry(birch, "books").path("nodes")).hasSize(2));
+                assertThat(PassthroughSites.entry(birch, "books").path("nodes")).hasSize(2));
         Sites.awaitHeard(fleet, birch, alder);
-        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", alder));
-        assertThat(PassedSites.entry(birch, "books").path("served_by").asText()).isEqualTo("alder");
+        fleet.nodes().forEach(node -> PassthroughSites.awaitServed(fleet, node, "books", alder));
+        assertThat(PassthroughSites.entry(birch, "books").path("served_by").asText())
+                .isEqualTo("alder");
 
         first.close();
-        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", birch));
+        fleet.nodes().forEach(node -> PassthroughSites.awaitServed(fleet, node, "books", birch));
 
         alder.serveContainers(9102);
-        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "books", alder));
+        fleet.nodes().forEach(node -> PassthroughSites.awaitServed(fleet, node, "books", alder));
     }
 
     @Test
     void theNodeThatServicesYamlNamesGetsTheConnectionsOfAllNodes() {
-        PassedSites.publish(alder, "ledger");
-        PassedSites.awaitServed(fleet, cedar, "ledger", alder);
-        PassedSites.publish(birch, "ledger");
+        PassthroughSites.publish(alder, "ledger");
+        PassthroughSites.awaitServed(fleet, cedar, "ledger", alder);
+        PassthroughSites.publish(birch, "ledger");
 
         fleet.services("discovery: {}\nhttp: {ledger.example.org: {nodes: [birch]}}");
 
-        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "ledger", birch));
+        fleet.nodes().forEach(node -> PassthroughSites.awaitServed(fleet, node, "ledger", birch));
         Reports.eventually(() -> assertThat(Reports.whyNotServed(cedar, alder, "ledger.example.org"))
                 .contains("services.yaml gives ledger.example.org to birch"));
     }
@@ -373,14 +381,14 @@ class PassThroughIT {
     @Test
     @Order(Order.DEFAULT + 1)
     void aCopyTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
-        PassedSites.publish(birch, "queue");
-        PassedSites.awaitServed(fleet, alder, "queue", birch);
-        PassedSites.publish(cedar, "queue");
+        PassthroughSites.publish(birch, "queue");
+        PassthroughSites.awaitServed(fleet, alder, "queue", birch);
+        PassthroughSites.publish(cedar, "queue");
         Reports.eventually(() ->
-                assertThat(PassedSites.entry(alder, "queue").path("nodes")).hasSize(2));
+                assertThat(PassthroughSites.entry(alder, "queue").path("nodes")).hasSize(2));
 
         birch.traefik().kill();
-        PassedSites.awaitServed(fleet, alder, "queue", cedar);
+        PassthroughSites.awaitServed(fleet, alder, "queue", cedar);
 
         // It reads the header, and takes the sender for the client.
         birch.traefik()
@@ -388,9 +396,9 @@ class PassThroughIT {
                         "websecure: {address: ':443', proxyProtocol: {trustedIPs: [192.0.2.1]}}",
                         "postgres: {address: ':5432'" + TRUSTS)
                 .start();
-        PassedSites.awaitReason(alder, "list2", "--entryPoints.websecure.proxyProtocol.trustedIPs=10.99.0.11,");
-        Reports.eventually(() -> assertThat(
-                        ask(Source.LAN, alder, Visit.of(Sites.url("list2"))).status())
+        PassthroughSites.awaitReason(alder, "list2", "--entryPoints.websecure.proxyProtocol.trustedIPs=10.99.0.11,");
+        Reports.eventually(() -> assertThat(ask(Source.LAN, alder, ClientRequest.of(Sites.url("list2")))
+                        .status())
                 .isZero());
         Reports.eventually(() -> assertThat(Reports.whyNotServed(alder, birch, "list2.example.org"))
                 .contains("proxyProtocol.trustedIPs=192.0.2.1,10.99.0.11,"));
@@ -402,39 +410,40 @@ class PassThroughIT {
         birch.traefik()
                 .entryPoints(entryPoints("postgres: {address: ':5432'" + TRUSTS))
                 .restart();
-        PassedSites.publish(alder, "moved");
-        PassedSites.publish(alder, "both");
-        PassedSites.publish(birch, "both");
-        PassedSites.awaitServed(fleet, cedar, "moved", alder);
+        PassthroughSites.publish(alder, "moved");
+        PassthroughSites.publish(alder, "both");
+        PassthroughSites.publish(birch, "both");
+        PassthroughSites.awaitServed(fleet, cedar, "moved", alder);
         Reports.eventually(() -> List.of(alder, birch)
-                .forEach(node -> assertThat(PassedSites.entry(node, "both").path("nodes"))
+                .forEach(node -> assertThat(PassthroughSites.entry(node, "both").path("nodes"))
                         .hasSize(2)));
         cedar.outrider().kill();
 
         // cedar goes on believing in alder.
         alder.unlabel("moved");
-        PassedSites.publish(birch, "moved");
-        PassedSites.awaitServed(fleet, cedar, "moved", birch);
+        PassthroughSites.publish(birch, "moved");
+        PassthroughSites.awaitServed(fleet, cedar, "moved", birch);
 
         // Each copy goes on believing in the other, and alder in birch.
         Commands.iptables(fleet, alder, "-I INPUT -s 10.99.0.12 -p tcp -m multiport --ports 9180 -j DROP");
         Commands.iptables(fleet, birch, "-I INPUT -s 10.99.0.11 -p tcp -m multiport --ports 9180 -j DROP");
         List.of(alder, birch).forEach(node -> node.unlabel("both"));
         birch.unlabel("moved");
-        List.of(alder, birch).forEach(node -> PassedSites.awaitReason(node, "both", "has not agreed"));
+        List.of(alder, birch).forEach(node -> PassthroughSites.awaitReason(node, "both", "has not agreed"));
         fleet.nodes().forEach(node -> node.outrider().kill());
 
         for (String site : List.of("moved", "both")) {
             for (FleetNode node : fleet.nodes()) {
                 long before = connectionsAccepted();
-                assertThat(ask(Source.STRANGER, node, Visit.of(Sites.url(site))).reachedContainer())
+                assertThat(ask(Source.STRANGER, node, ClientRequest.of(Sites.url(site)))
+                                .reachedContainer())
                         .isFalse();
                 assertThat(connectionsAccepted() - before)
                         .as("%s at %s", site, node)
                         .isBetween(1L, 3L);
             }
         }
-        PassedSites.awaitServed(fleet, cedar, "store1", alder);
+        PassthroughSites.awaitServed(fleet, cedar, "store1", alder);
         fleet.nodes()
                 .forEach(node -> assertThat(node.traefik().log().lines())
                         .noneMatch(line ->

@@ -12,18 +12,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.GuardedSites;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
+import org.bolabaden.outrider.endtoend.rig.ProtectedSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,13 +34,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past access control.
+ * When the PROXY hop cannot be used, birch says why, serves what is safe by headers, and lets no stranger past access
+ * control.
  */
 @GuardsOrWrites
 @Tag("long")
 class ProxyHopFailuresIT {
     private static final String OPEN = Sites.url("shop");
-    private static final String[] GUARDED = {Sites.url("list"), Sites.url("nas"), Sites.url("wiki")};
+    private static final String[] PROTECTED = {Sites.url("list"), Sites.url("nas"), Sites.url("wiki")};
     private static final String GATEWAY = "172.17.0.1";
 
     private Fleet fleet;
@@ -52,7 +53,7 @@ class ProxyHopFailuresIT {
         fleet = new Fleet(directory, 2).withProxyHop();
         owner = fleet.node(1);
         other = fleet.node(2);
-        GuardedSites.publish(owner);
+        ProtectedSites.publish(owner);
         Sites.publish(owner, "shop");
     }
 
@@ -72,7 +73,7 @@ class ProxyHopFailuresIT {
     private void assertServedByHeaders() {
         Reports.awaitHop(other, owner, "headers");
         fleet.client(Source.STRANGER).awaitStatus(200, other, OPEN);
-        for (String url : GUARDED) {
+        for (String url : PROTECTED) {
             assertThat(fleet.client(Source.STRANGER).ask(other, url).status())
                     .as(url)
                     .isNotEqualTo(200);
@@ -128,7 +129,7 @@ class ProxyHopFailuresIT {
     }
 
     private int askAnew(String url) {
-        try (Visitor client = fleet.newClient(Source.STRANGER)) {
+        try (FleetClient client = fleet.newClient(Source.STRANGER)) {
             return client.ask(other, url).status();
         }
     }
@@ -146,8 +147,8 @@ class ProxyHopFailuresIT {
     @ValueSource(strings = {NodeTraefik.TRUSTS_HEADERS, "proxyProtocol: {trustedIPs: [192.0.2.1]}"})
     void anOwnerThatStopsTrustingTheNodesLetsNoStrangerInForAMoment(String keys) {
         startWithTheHop();
-        try (SteadyVisitors strangers = new SteadyVisitors(fleet)) {
-            Stream.of(GUARDED).forEach(url -> strangers.at(other, url));
+        try (SteadyClients strangers = new SteadyClients(fleet)) {
+            Stream.of(PROTECTED).forEach(url -> strangers.at(other, url));
             strangers.awaitRounds(2);
 
             owner.traefik()
@@ -156,7 +157,9 @@ class ProxyHopFailuresIT {
             assertServedByHeaders();
             strangers.awaitRounds(5);
 
-            assertThat(strangers.stop()).filteredOn(Answer::reachedContainer).isEmpty();
+            assertThat(strangers.stop())
+                    .filteredOn(ClientResponse::reachedContainer)
+                    .isEmpty();
         }
         assertThat(reason()).contains("proxyProtocol");
     }

@@ -20,10 +20,12 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Connection;
 import org.bolabaden.outrider.endtoend.rig.Curl;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.GrpcCall;
 import org.bolabaden.outrider.endtoend.rig.GrpcEcho;
@@ -32,8 +34,6 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.StreamApplication;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -124,11 +124,11 @@ class ProxyHopTrafficIT {
 
     @Test
     void aWebSocketIsOpenedAndCarriesFrames() throws IOException {
-        Visit handshake = upgradeTo("websocket")
+        ClientRequest handshake = upgradeTo("websocket")
                 .with("Sec-WebSocket-Version", "13")
                 .with("Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ==");
 
-        Answer response = assertEchoes(handshake, HexFormat.of().parseHex("818537fa213d7f9f4d5158"));
+        ClientResponse response = assertEchoes(handshake, HexFormat.of().parseHex("818537fa213d7f9f4d5158"));
 
         assertThat(response.headers()).containsEntry("sec-websocket-accept", "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
     }
@@ -138,14 +138,16 @@ class ProxyHopTrafficIT {
         assertEchoes(upgradeTo("mesh-control-protocol").by("POST"), new byte[] {0, 1, 2, -1, '\r', '\n'});
     }
 
-    private static Visit upgradeTo(String protocol) {
-        return Visit.of(Sites.url("stream")).with("Connection", "Upgrade").with("Upgrade", protocol);
+    private static ClientRequest upgradeTo(String protocol) {
+        return ClientRequest.of(Sites.url("stream"))
+                .with("Connection", "Upgrade")
+                .with("Upgrade", protocol);
     }
 
-    private static Answer assertEchoes(Visit upgrade, byte[] bytes) throws IOException {
+    private static ClientResponse assertEchoes(ClientRequest upgrade, byte[] bytes) throws IOException {
         try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS));
                 Connection connection = new Connection(sockets, STRANGER, other.publicAddress(), upgrade)) {
-            Answer response = connection.exchange(upgrade);
+            ClientResponse response = connection.exchange(upgrade);
             assertThat(response.status()).as(response.body()).isEqualTo(101);
             assertThat(response.headers()).containsEntry("seen-visitor", STRANGER);
             assertThat(connection.exchange(bytes)).isEqualTo(bytes);
@@ -162,7 +164,7 @@ class ProxyHopTrafficIT {
         String text = Base64.getEncoder().encodeToString(random);
         Path file = Files.writeString(directory.resolve("upload"), text);
 
-        Answer response =
+        ClientResponse response =
                 Curl.ask(fleet, other.publicAddress(), "stream", version, "-H", header, "--data-binary", "@" + file);
 
         assertThat(response.seen("digest")).as(response.toString()).isEqualTo(StreamApplication.digest(text));
@@ -173,7 +175,7 @@ class ProxyHopTrafficIT {
         fleet.network().ip(Fleet.CLIENTS, "addr add 2001:db8::99/64 dev eth0 nodad");
         fleet.network().ip(other.name(), "addr add 2001:db8::12/64 dev eth0 nodad");
 
-        Answer response = Curl.ask(fleet, "[2001:db8::12]", "shop");
+        ClientResponse response = Curl.ask(fleet, "[2001:db8::12]", "shop");
 
         assertThat(response.seen("x-forwarded-for")).as(response.toString()).isEqualTo("2001:db8::99");
     }
@@ -187,7 +189,8 @@ class ProxyHopTrafficIT {
         try (NamespaceSockets sockets = new NamespaceSockets(fleet.network().file(Fleet.CLIENTS));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Set<String>>> seen = addresses.stream()
-                    .map(address -> CompletableFuture.supplyAsync(() -> seenAs(new Visitor(sockets, address)), threads))
+                    .map(address ->
+                            CompletableFuture.supplyAsync(() -> seenAs(new FleetClient(sockets, address)), threads))
                     .toList();
 
             assertThat(seen.stream().map(CompletableFuture::join).toList())
@@ -195,7 +198,7 @@ class ProxyHopTrafficIT {
         }
     }
 
-    private static Set<String> seenAs(Visitor client) {
+    private static Set<String> seenAs(FleetClient client) {
         try (client) {
             return Stream.generate(() -> client.ask(other, Sites.url("shop")))
                     .limit(50)
@@ -206,8 +209,8 @@ class ProxyHopTrafficIT {
 
     @Test
     void theListenerRefusesALocalProgramThatHasNoKey() {
-        Answer passed = fleet.client(Source.STRANGER).ask(other, Sites.url("shop"));
-        Visit visit = Visit.of("http://shop.example.org:9444/")
+        ClientResponse passed = fleet.client(Source.STRANGER).ask(other, Sites.url("shop"));
+        ClientRequest request = ClientRequest.of("http://shop.example.org:9444/")
                 .with("Host", "shop.example.org")
                 .with("X-Forwarded-For", Source.LAN.address());
         // An application must not learn the key from the headers that it gets.
@@ -215,13 +218,13 @@ class ProxyHopTrafficIT {
                 .lines()
                 .filter(line -> line.startsWith("x-outrider-"))
                 .toList()) {
-            visit = visit.with(header.split("=", 2)[0], header.split("=", 2)[1]);
+            request = request.with(header.split("=", 2)[0], header.split("=", 2)[1]);
         }
 
-        try (Visitor local = other.client("127.0.0.1")) {
-            assertThat(local.askAt("127.0.0.1", visit).status()).isEqualTo(403);
+        try (FleetClient local = other.client("127.0.0.1")) {
+            assertThat(local.askAt("127.0.0.1", request).status()).isEqualTo(403);
         }
-        assertThat(fleet.client(Source.LAN).ask(other, visit).status())
+        assertThat(fleet.client(Source.LAN).ask(other, request).status())
                 .as("from another host")
                 .isZero();
     }

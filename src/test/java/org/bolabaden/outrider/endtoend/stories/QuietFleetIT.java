@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
@@ -38,7 +38,7 @@ class QuietFleetIT {
     private static final int SLOW = 9402;
     private static final int SLEEPER = 9403;
     private static final int WAKER = 9404;
-    private static final int GUARDED = 9405;
+    private static final int PROTECTED = 9405;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final AtomicInteger REQUESTS = new AtomicInteger();
 
@@ -49,7 +49,7 @@ class QuietFleetIT {
     private static FleetNode alder;
     private static FleetNode birch;
     private static WebServer slowOnAlder;
-    private static WebServer guarded;
+    private static WebServer protectedServer;
     private static WebServer awake;
 
     @BeforeAll
@@ -70,16 +70,16 @@ class QuietFleetIT {
         }
         slowOnAlder = alder.serve(SLOW, counted(alder, TIMEOUT.plusMillis(300)));
         birch.serve(SLOW, counted(birch, TIMEOUT.plusMillis(300)));
-        guarded = alder.serve(GUARDED, counted(alder, Duration.ZERO));
+        protectedServer = alder.serve(PROTECTED, counted(alder, Duration.ZERO));
         alder.serve(WAKER, (request, connection) -> wake());
         alder.label("middlewares", """
                 http:
                   middlewares:
                     wake: {forwardAuth: {address: 'http://127.0.0.1:%d/'}}
                     login: {forwardAuth: {address: '%s'}}
-                """.formatted(WAKER, LoginServer.STRICT));
+                """.formatted(WAKER, AuthServer.STRICT));
         Sites.publish(alder, "paint", "tls: {}, middlewares: [wake]", Sites.serviceAt(SLEEPER));
-        Sites.publish(alder, "guarded", "tls: {}, middlewares: [login]", Sites.serviceAt(GUARDED));
+        Sites.publish(alder, "guarded", "tls: {}, middlewares: [login]", Sites.serviceAt(PROTECTED));
         fleet.start();
         fleet.nodes()
                 .forEach(node -> eventually(() -> assertThat(samples(node, "outrider_backend_up{"))
@@ -197,7 +197,7 @@ class QuietFleetIT {
     @Test
     @Order(4)
     void aDeadContainerBehindALoginServerIsNotTakenForOneThatSleeps() {
-        guarded.close();
+        protectedServer.close();
 
         eventually(() ->
                 assertThat(samples(alder, "outrider_backend_up{", "\"guarded.")).containsExactly(0.0));

@@ -107,7 +107,7 @@ class ReleasedHoldersIT {
     }
 
     @Test
-    void aStoppedHolderKeepsItsPortAndItsGuardedName() {
+    void aStoppedHolderKeepsItsPortAndItsProtectedName() {
         nodes.assertStoppedHoldersKeepTheirRivalsOut();
     }
 

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.BothHops;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Sites;
@@ -180,7 +180,7 @@ class RouterRanksIT {
         return host(site) + " && PathPrefix(`/api`)";
     }
 
-    private static Answer ask(FleetNode node, String place) {
+    private static ClientResponse ask(FleetNode node, String place) {
         return fleet.client(Source.STRANGER).ask(node, "https://" + place);
     }
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -84,7 +84,7 @@ class RuleValuesIT {
                                 .map(route -> "/api/v1/" + route),
                         Stream.of("/", "/metrics"))
                 .forEach(route -> {
-                    Answer response = node.outrider().get(route);
+                    ClientResponse response = node.outrider().get(route);
                     assertThat(response.status()).as(route).isEqualTo(200);
                     assertThat(response.body()).as("%s of %s", route, node).doesNotContain(KEY);
                 });

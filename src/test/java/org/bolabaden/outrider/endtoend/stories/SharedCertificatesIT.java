@@ -16,16 +16,16 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
-import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.CertificateFleet;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.KeptLoad;
 import org.bolabaden.outrider.endtoend.rig.KeySearch;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class SharedCertificatesIT {
-    private static final Visit VISIT = Visit.of("https://" + SHOP + "/");
+    private static final ClientRequest REQUEST = ClientRequest.of("https://" + SHOP + "/");
     /** On a quiet machine, the rate and the time to the first handshake are asserted as well. */
     private static final boolean TIMED = Boolean.getBoolean("outrider.certificates.timed");
 
@@ -76,15 +76,15 @@ class SharedCertificatesIT {
     void aCertificateInOneNodesDirectoryIsServedByTraefikAndHaproxy() throws IOException {
         all.awaitShown(all.renewAt(alder), alder, birch);
 
-        all.fleet.client(Source.STRANGER).awaitStatus(200, alder, VISIT);
-        all.fleet.client(Source.STRANGER).awaitStatus(200, birch, VISIT);
+        all.fleet.client(Source.STRANGER).awaitStatus(200, alder, REQUEST);
+        all.fleet.client(Source.STRANGER).awaitStatus(200, birch, REQUEST);
     }
 
     @Test
     @Order(2)
     void tenRenewalsUnderLoadFailNoRequestAndReloadNothing() throws IOException {
         String worker = haproxyWorker();
-        KeptLoad load = new KeptLoad(all.fleet, VISIT, alder, birch);
+        KeptLoad load = new KeptLoad(all.fleet, REQUEST, alder, birch);
         try (load) {
             for (int renewal = 0; renewal < 10; renewal++) {
                 all.awaitShown(all.renewAt(renewal % 2 == 0 ? birch : alder), alder, birch);
@@ -104,7 +104,7 @@ class SharedCertificatesIT {
 
     private static String haproxyWorker() throws IOException {
         return new RuntimeSocket(birch.haproxy().socket().toString(), Daemon.TIMEOUT)
-                .say("show info")
+                .request("show info")
                 .lines()
                 .filter(line -> line.startsWith("Pid:"))
                 .findFirst()
@@ -184,11 +184,11 @@ class SharedCertificatesIT {
         assertThat(asBearer(token, sealed).status()).isEqualTo(401);
     }
 
-    private static Answer asBearer(String token, String url) {
-        try (Visitor peer = birch.client(birch.privateAddress())) {
+    private static ClientResponse asBearer(String token, String url) {
+        try (FleetClient peer = birch.client(birch.privateAddress())) {
             return peer.ask(
                     alder,
-                    Visit.of(url)
+                    ClientRequest.of(url)
                             .with("Authorization", "Bearer " + token)
                             .with(EncryptedKeyExchange.HEADER, new EncryptedKeyExchange().publicKey()));
         }
@@ -204,7 +204,7 @@ class SharedCertificatesIT {
         // An error about a key is the likeliest place for a leak.
         String cut = all.issued.getLast().key();
         // Outrider repeats the file's name. A decoy key in that name shows that the search finds a key in real outputs.
-        TestAuthority.Issued decoy = all.authority.issue("decoy.example.org");
+        TestAuthority.Issued decoy = all.ca.issue("decoy.example.org");
         String name = HexFormat.of().formatHex(KeySearch.secret(decoy), 0, 20) + "-cut.key";
         alder.write("import/" + name, cut.substring(0, cut.length() - 20));
         await().atMost(Daemon.TIMEOUT).until(() -> alder.outrider().log().contains("cut.key"));

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +48,7 @@ class TlsOptionsIT {
                             "web: {address: ':80'}",
                             "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY
                                     + "}");
-            node.label("visitors", PassedSites.tlsOptions(fleet));
+            node.label("visitors", PassthroughSites.tlsOptions(fleet));
             route(node, "wild", "HostRegexp(`^card.*[.]example[.]org$`)", "priority: 3");
             Sites.publish(node, "twin");
         }
@@ -79,16 +79,16 @@ class TlsOptionsIT {
                         .formatted(name, rule, keys, node.service(name)));
     }
 
-    private static Answer ask(FleetNode node, Visit visit) {
-        return PassedSites.ask(fleet, Source.STRANGER, node, visit);
+    private static ClientResponse ask(FleetNode node, ClientRequest request) {
+        return PassthroughSites.ask(fleet, Source.STRANGER, node, request);
     }
 
     private static void awaitDemand(FleetNode node, String url) {
         Reports.eventually(() -> {
-            assertThat(ask(node, Visit.of(url)).status())
+            assertThat(ask(node, ClientRequest.of(url)).status())
                     .as("%s without a certificate", url)
                     .isZero();
-            assertThat(ask(node, Visit.of(url).withCertificate()).status())
+            assertThat(ask(node, ClientRequest.of(url).withCertificate()).status())
                     .as("%s with one", url)
                     .isEqualTo(200);
         });
@@ -102,7 +102,7 @@ class TlsOptionsIT {
     @Test
     @Order(1)
     void theCatchAllLeavesTheNodesOwnNameItsOptions() {
-        assertThat(ask(alder, Visit.of(Sites.url("unknown"))).status()).isEqualTo(418);
+        assertThat(ask(alder, ClientRequest.of(Sites.url("unknown"))).status()).isEqualTo(418);
 
         awaitDemand(alder, "https://" + alder.name() + "/");
     }
@@ -116,7 +116,7 @@ class TlsOptionsIT {
         Sites.awaitHeard(fleet, alder, birch);
 
         for (FleetNode node : fleet.nodes()) {
-            assertThat(ask(node, Visit.of(Sites.url("card"))).status())
+            assertThat(ask(node, ClientRequest.of(Sites.url("card"))).status())
                     .as("at %s", node)
                     .isZero();
         }

@@ -13,7 +13,7 @@ import java.util.List;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
-import org.bolabaden.outrider.endtoend.rig.PassedSites;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,9 +34,9 @@ class TraefikDirectoryIT {
                     .forEach(node -> node.traefik()
                             .entryPoints("websecure: {address: ':443', " + NodeTraefik.TRUSTS_PROXY + "}"));
             WatchKey deletions = alder.dynamic().register(watcher, ENTRY_DELETE);
-            PassedSites.publish(birch, "store");
+            PassthroughSites.publish(birch, "store");
             fleet.start();
-            PassedSites.awaitServed(fleet, alder, "store", birch);
+            PassthroughSites.awaitServed(fleet, alder, "store", birch);
             Reports.eventually(() -> assertThat(alder.outrider().rendered()).exists());
 
             alder.reboot();
@@ -44,8 +44,8 @@ class TraefikDirectoryIT {
             alder.outrider().start();
             Reports.eventually(() -> assertThat(alder.outrider().rendered()).exists());
             alder.traefik().start();
-            PassedSites.publish(birch, "queue");
-            PassedSites.awaitServed(fleet, alder, "queue", birch);
+            PassthroughSites.publish(birch, "queue");
+            PassthroughSites.awaitServed(fleet, alder, "queue", birch);
 
             assertThat(vanished(deletions, alder))
                     .as("only the file that this test deleted")

@@ -39,7 +39,7 @@ class TrueCausesIT {
     }
 
     @Test
-    void anAuthorityThatIsNotTrustedIsOneCauseAndNotBlamedOnDocker() throws IOException {
+    void aCaThatIsNotTrustedIsOneCauseAndNotBlamedOnDocker() throws IOException {
         try (Fleet fleet = new Fleet(directory, 2)) {
             FleetNode alder = fleet.node(1);
             FleetNode birch = fleet.node(2);

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
@@ -40,7 +40,7 @@ class UnnamedEntryPointsIT {
 
     private static Fleet fleet;
     private static FleetNode node;
-    private static Visitor stranger;
+    private static FleetClient stranger;
 
     @BeforeAll
     static void start() throws IOException {
@@ -66,7 +66,7 @@ class UnnamedEntryPointsIT {
                   services: {passed: {loadBalancer: {servers: [{address: '127.0.0.1:1'}]}}}
                   routers:
                     passed: {rule: 'HostSNI(`passed.example.org`)', tls: {passthrough: true}, service: passed}
-                """.formatted(LoginServer.BASIC_USER, node.service("own")));
+                """.formatted(AuthServer.BASIC_USER, node.service("own")));
         fleet.start();
         stranger = fleet.client(Source.STRANGER);
         stranger.awaitStatus(200, node, Sites.url("open"));
@@ -117,9 +117,10 @@ class UnnamedEntryPointsIT {
     }
 
     @Test
-    void itsGuardsHoldByHttps() {
+    void itsAccessControlHoldsByHttps() {
         assertThat(status("https://staff.example.org/")).isEqualTo(401);
-        assertThat(stranger.ask(node, Visit.of(Sites.url("staff")).loggedIn()).status())
+        assertThat(stranger.ask(node, ClientRequest.of(Sites.url("staff")).loggedIn())
+                        .status())
                 .isEqualTo(200);
         assertThat(status("https://office.example.org/")).isEqualTo(403);
     }

@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.BothHops;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
@@ -86,8 +86,8 @@ class UpgradeIT {
                 .forEach(node -> Stream.of(urls)
                         .forEach(url -> fleet.client(Source.STRANGER).awaitStatus(200, node, url)));
 
-        try (SteadyVisitors clients =
-                new SteadyVisitors(fleet).at(alder, urls[1], urls[2]).at(birch, urls[0])) {
+        try (SteadyClients clients =
+                new SteadyClients(fleet).at(alder, urls[1], urls[2]).at(birch, urls[0])) {
             upgrade(alder);
             Sites.awaitHeard(fleet, birch, alder);
             clients.awaitRounds(10);
@@ -103,17 +103,17 @@ class UpgradeIT {
     @ParameterizedTest(name = "node {0} is upgraded first")
     @ValueSource(ints = {1, 2})
     @Tag("long")
-    void aGuardThatMayDependOnTheAddressStaysSharedAndOneThatStrangersPassDoesNot(int first) throws IOException {
+    void anAccessRuleThatMayDependOnTheAddressStaysSharedAndOneThatStrangersPassDoesNot(int first) throws IOException {
         twoNodesOf("151b60d");
         List<String> open = List.of(Sites.url("nas"), Sites.url("intranet"));
-        publishGuardedSitesOnAlder();
+        publishProtectedSitesOnAlder();
         fleet.start();
-        Visitor stranger = fleet.client(Source.STRANGER);
+        FleetClient stranger = fleet.client(Source.STRANGER);
         open.forEach(url -> stranger.awaitStatus(200, birch, url));
         stranger.awaitStatus(200, birch, Sites.url("banning"));
         stranger.awaitStatus(401, birch, Sites.url("notes"));
 
-        try (SteadyVisitors clients = new SteadyVisitors(fleet).at(birch, Sites.url("banning"), Sites.url("notes"))) {
+        try (SteadyClients clients = new SteadyClients(fleet).at(birch, Sites.url("banning"), Sites.url("notes"))) {
             upgrade(fleet.node(first));
             if (fleet.node(first) == alder) {
                 open.forEach(url ->
@@ -126,13 +126,15 @@ class UpgradeIT {
         }
         open.forEach(
                 url -> assertThat(stranger.ask(birch, url).status()).as(url).isNotIn(0, 200));
-        assertThat(stranger.ask(birch, Visit.of(Sites.url("notes")).loggedIn()).container())
+        assertThat(stranger.ask(birch, ClientRequest.of(Sites.url("notes")).loggedIn())
+                        .container())
                 .isEqualTo("notes");
         Reports.awaitOutput(alder, "status", "notes.example.org", "banning.example.org");
 
         Sites.publish(alder, "later", "tls: {}, middlewares: [session]");
         upgrade(alder);
-        assertThat(stranger.ask(birch, Visit.of(Sites.url("later")).loggedIn()).status())
+        assertThat(stranger.ask(birch, ClientRequest.of(Sites.url("later")).loggedIn())
+                        .status())
                 .as("a name that the release never shared")
                 .isIn(404, 418);
         assertThat(stranger.ask(birch, Sites.url("banning")).container())
@@ -140,7 +142,7 @@ class UpgradeIT {
                 .isEqualTo("banning");
     }
 
-    private void publishGuardedSitesOnAlder() {
+    private void publishProtectedSitesOnAlder() {
         fleet.nodes().forEach(node -> node.traefik().line("3.7"));
         InternalEntryPointIT.split(alder);
         installPlugin(alder);
@@ -150,7 +152,7 @@ class UpgradeIT {
                     session: {forwardAuth: {address: '%s'}}
                     bans: {plugin: {bans: {address: 203.0.113.66}}}
                     office: {ipAllowList: {sourceRange: [%s]}}
-                """.formatted(LoginServer.STRICT, Fleet.PRIVATE_NETWORK));
+                """.formatted(AuthServer.STRICT, Fleet.PRIVATE_NETWORK));
         Sites.publish(alder, "notes", "tls: {}, middlewares: [session]");
         Sites.publish(alder, "banning", "tls: {}, middlewares: [bans]");
         Sites.publish(alder, "nas", "tls: {}", alder.service("nas").replaceFirst("\\{", "{middlewares: [office], "));

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
@@ -20,8 +22,6 @@ import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,9 +74,9 @@ class UpkeepIT {
                         "traefik.http.routers.wiki.priority=20");
     }
 
-    private static List<Answer> answers(Visit visit) {
+    private static List<ClientResponse> answers(ClientRequest request) {
         return fleet.nodes().stream()
-                .map(node -> fleet.client(Source.STRANGER).ask(node, visit))
+                .map(node -> fleet.client(Source.STRANGER).ask(node, request))
                 .toList();
     }
 
@@ -84,12 +84,12 @@ class UpkeepIT {
         fleet.nodes().forEach(node -> fleet.client(Source.STRANGER).awaitStatus(200, node, url));
     }
 
-    private static void assertClosed(Visit visit) {
-        assertThat(answers(visit)).extracting(Answer::status).containsOnly(503);
+    private static void assertClosed(ClientRequest request) {
+        assertThat(answers(request)).extracting(ClientResponse::status).containsOnly(503);
     }
 
     private static void awaitPage(String url, String text) {
-        Reports.eventually(() -> assertThat(answers(Visit.of(url))).allSatisfy(response -> {
+        Reports.eventually(() -> assertThat(answers(ClientRequest.of(url))).allSatisfy(response -> {
             assertThat(response.status()).isEqualTo(503);
             assertThat(response.headers())
                     .containsEntry("retry-after", "120")
@@ -114,17 +114,17 @@ class UpkeepIT {
 
         assertThat(said)
                 .contains("closed for clients", "no session is left", "docs.example.org leads to the same container");
-        assertClosed(Visit.of(wiki).by("POST"));
-        assertClosed(Visit.of(wiki + "edit"));
-        assertClosed(Visit.of(wiki).with("X-Outrider-Hop", "2").with("User-Agent", "outrider/1"));
+        assertClosed(ClientRequest.of(wiki).by("POST"));
+        assertClosed(ClientRequest.of(wiki + "edit"));
+        assertClosed(ClientRequest.of(wiki).with("X-Outrider-Hop", "2").with("User-Agent", "outrider/1"));
         awaitPage(wiki, SHOWN);
-        assertClosed(Visit.of(wiki + "forum").by("POST"));
+        assertClosed(ClientRequest.of(wiki + "forum").by("POST"));
         Operator owner = new Operator(fleet, alder);
         String drains = owner.types(Operator.printed(said, "'outrider (drains)' on alder"));
         assertThat(owner.shell(Operator.printed(drains, "(curl .*)")))
                 .contains("container=wiki", "host=wiki.example.org");
-        assertThat(answers(Visit.of(wiki + ".well-known/acme-challenge/token")))
-                .extracting(Answer::status)
+        assertThat(answers(ClientRequest.of(wiki + ".well-known/acme-challenge/token")))
+                .extracting(ClientResponse::status)
                 .doesNotContain(503);
         assertThat(birch.outrider().run("status").text()).contains("drained").doesNotContain("is down");
 
@@ -134,12 +134,12 @@ class UpkeepIT {
         runWiki();
         awaitOpen(Sites.url("docs"));
         fleet.nodes().forEach(node -> node.outrider().kill());
-        assertClosed(Visit.of(wiki));
+        assertClosed(ClientRequest.of(wiki));
         awaitPage(wiki, SHOWN);
 
         alder.outrider().start();
         Reports.awaitOutput(alder, "drains", "wiki.example.org");
-        assertClosed(Visit.of(wiki));
+        assertClosed(ClientRequest.of(wiki));
         birch.outrider().start();
         Reports.awaitOutput(birch, "drains", "wiki.example.org");
         owner.types("undrain", "wiki.example.org_forum");
@@ -169,7 +169,7 @@ class UpkeepIT {
     @Test
     void aServiceOfServicesYamlGetsTheUsualPage() {
         String url = Sites.url("written");
-        try (Visitor leaving = fleet.newClient(Source.STRANGER)) {
+        try (FleetClient leaving = fleet.newClient(Source.STRANGER)) {
             fleet.nodes().forEach(node -> leaving.awaitStatus(200, node, url));
         }
 
@@ -178,7 +178,7 @@ class UpkeepIT {
                         .text())
                 .contains("no session is left");
 
-        assertClosed(Visit.of(url));
+        assertClosed(ClientRequest.of(url));
         awaitPage(url, "closed for a short while");
         birch.outrider().run("undrain", "written.example.org");
         awaitOpen(url);
@@ -202,7 +202,7 @@ class UpkeepIT {
                                 "shop",
                                 "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
                                 "traefik.http.services.shop.loadbalancer.server.port=9302"));
-        Visit shop = Visit.of(Sites.url("shop"));
+        ClientRequest shop = ClientRequest.of(Sites.url("shop"));
         Reports.eventually(() -> assertThat(alder.outrider()
                         .json("/api/v1/services/shop.example.org")
                         .path("backends"))
@@ -218,7 +218,7 @@ class UpkeepIT {
                 .contains("500", "stays drained", "to roll back")
                 .doesNotContain("is back");
         assertThat(broken.exit()).isOne();
-        assertThat(answers(shop)).extracting(Answer::body).containsOnly("birch");
+        assertThat(answers(shop)).extracting(ClientResponse::body).containsOnly("birch");
         assertThat(alder.outrider().get("/api/v1/drains").body())
                 .contains("its release failed")
                 .doesNotContain("until");
@@ -238,6 +238,6 @@ class UpkeepIT {
                         .text())
                 .contains("answers, and is back");
         Reports.eventually(
-                () -> assertThat(answers(shop)).extracting(Answer::body).containsExactly("alder", "birch"));
+                () -> assertThat(answers(shop)).extracting(ClientResponse::body).containsExactly("alder", "birch"));
     }
 }

@@ -14,21 +14,21 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.acceptance.PublicDns;
-import org.bolabaden.outrider.endtoend.rig.Answer;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Installer;
-import org.bolabaden.outrider.endtoend.rig.LoginServer;
+import org.bolabaden.outrider.endtoend.rig.OverviewLog;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyVisitors;
-import org.bolabaden.outrider.endtoend.rig.VerdictLog;
-import org.bolabaden.outrider.endtoend.rig.Visit;
-import org.bolabaden.outrider.endtoend.rig.Visitor;
+import org.bolabaden.outrider.endtoend.rig.SteadyClients;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WildcardHostsIT {
     private static final String INTERNET = "internet";
     private static final String FIRST = "ROUTER.priority=1000";
-    private static final String LOGIN = "traefik.http.middlewares.login.basicauth.users=" + LoginServer.BASIC_USER;
+    private static final String LOGIN = "traefik.http.middlewares.login.basicauth.users=" + AuthServer.BASIC_USER;
     private static final String PREVIEW = url("pr-7");
     private static final List<String> KNOWN =
             List.of(PREVIEW, "https://ann.of404.example.org/", "https://ann.of502.example.org/");
@@ -62,7 +62,7 @@ class WildcardHostsIT {
     static Path directory;
 
     private static Fleet fleet;
-    private static Authority authority;
+    private static PebbleCa ca;
     private static FleetNode alder;
     private static FleetNode birch;
 
@@ -91,9 +91,9 @@ class WildcardHostsIT {
                 .flatMap(name -> fleet.nodes().stream().map(node -> name + " IN A " + node.publicAddress()))
                 .collect(Collectors.joining("\n"));
         PublicDns dns = new PublicDns(fleet.network(), INTERNET, directory, Map.of("example.org", records));
-        authority = new Authority(fleet.network(), INTERNET, directory, Duration.ofDays(90));
+        ca = new PebbleCa(fleet.network(), INTERNET, directory, Duration.ofDays(90));
         fleet.nodes().forEach(node -> node.write("etc/resolv.conf", "nameserver " + PublicDns.ADDRESS + "\n"));
-        fleet.install(new Installer().ordering(authority.roots()));
+        fleet.install(new Installer().ordering(ca.roots()));
         for (FleetNode node : fleet.nodes()) {
             Path key = node.write("etc/bolabaden/secrets/dns_key", Files.readString(dns.key()));
             Files.setAttribute(key, "unix:gid", 65_532);
@@ -140,12 +140,12 @@ class WildcardHostsIT {
         return "https://" + name + ".apps.example.org/";
     }
 
-    private static Answer ask(FleetNode node, String url) {
+    private static ClientResponse ask(FleetNode node, String url) {
         return fleet.client(Source.STRANGER).ask(node, url);
     }
 
     /** Where the application refuses Outrider's made-up name, only its clients can verify the site. */
-    private static void visitUntilAllIsWell() {
+    private static void requestUntilAllIsWell() {
         eventually(() -> {
             fleet.nodes().forEach(node -> KNOWN.forEach(url -> ask(node, url)));
             fleet.nodes()
@@ -177,7 +177,7 @@ class WildcardHostsIT {
             }
         }
         eventually(() -> assertThat(REFUSALS.values()).allMatch(ownRequests -> ownRequests.get() > 0));
-        visitUntilAllIsWell();
+        requestUntilAllIsWell();
         assertThat(ask(birch, PREVIEW).seen("host")).isEqualTo("pr-7.apps.example.org");
         assertThat(ask(birch, url("shop")).container()).isEqualTo("shop");
         assertThat(ask(birch, "https://apps.example.org/").status()).isEqualTo(418);
@@ -191,7 +191,7 @@ class WildcardHostsIT {
     /** Returns the status, or curl's error if the certificate is not the CA's for that name. */
     private static String statusForABrowser(FleetNode node, String url) {
         String curl = "curl -sS -m 20 --noproxy * -o /dev/null -w %%{http_code} --cacert %s --connect-to ::%s: %s"
-                .formatted(authority.root(), node.publicAddress(), url);
+                .formatted(ca.root(), node.publicAddress(), url);
         return Commands.on(fleet, Fleet.CLIENTS, List.of(curl.split(" ")))
                 .text()
                 .strip();
@@ -200,18 +200,18 @@ class WildcardHostsIT {
     @Test
     @Order(3)
     void manyNamesAddNoSeriesOrderOrReloadAndRefusedOnesRaiseNoAlert() throws IOException {
-        try (VerdictLog atAlder = new VerdictLog(alder);
-                VerdictLog atBirch = new VerdictLog(birch)) {
+        try (OverviewLog atAlder = new OverviewLog(alder);
+                OverviewLog atBirch = new OverviewLog(birch)) {
             for (int status : REFUSALS.keySet()) {
                 fleet.nodes()
                         .forEach(node -> assertThat(ask(node, "https://bob.of%d.example.org/".formatted(status)))
-                                .returns(status, Answer::status)
-                                .returns("no such tenant", Answer::body));
+                                .returns(status, ClientResponse::status)
+                                .returns("no such tenant", ClientResponse::body));
             }
-            awaitCounted(visit("early", 20));
+            awaitCounted(request("early", 20));
             Map<String, Object> before = footprint();
 
-            awaitCounted(visit("late", Integer.getInteger("outrider.wildcard.names", 200)));
+            awaitCounted(request("late", Integer.getInteger("outrider.wildcard.names", 200)));
 
             assertThat(footprint()).containsExactlyInAnyOrderEntriesOf(before);
             assertThat(Stream.of(atAlder, atBirch)
@@ -225,11 +225,11 @@ class WildcardHostsIT {
      * Asks the nodes in turn for that many names, each on a new connection. Returns what the count of requests must
      * reach.
      */
-    private static double visit(String prefix, int names) {
+    private static double request(String prefix, int names) {
         double before = counted();
         for (int number = 0; number < names; number++) {
-            try (Visitor client = fleet.newClient(Source.STRANGER)) {
-                Answer response = client.ask(fleet.node(number % 2 + 1), url(prefix + "-" + number));
+            try (FleetClient client = fleet.newClient(Source.STRANGER)) {
+                ClientResponse response = client.ask(fleet.node(number % 2 + 1), url(prefix + "-" + number));
                 assertThat(response.container()).as("%s", response).isEqualTo("apps");
             }
         }
@@ -255,7 +255,7 @@ class WildcardHostsIT {
 
     /** What further names must leave as it is. */
     private static Map<String, Object> footprint() throws IOException {
-        Map<String, Object> all = new TreeMap<>(Map.of("certificates", authority.issued()));
+        Map<String, Object> all = new TreeMap<>(Map.of("certificates", ca.issued()));
         for (FleetNode node : fleet.nodes()) {
             all.put(
                     node + "'s series",
@@ -301,7 +301,7 @@ class WildcardHostsIT {
 
     @Test
     @Order(5)
-    void guardedLocalDisabledAndStoppedNamesStayShut() {
+    void protectedLocalDisabledAndStoppedNamesStayShut() {
         run(alder, "vault", FIRST, "ROUTER.middlewares=login", LOGIN);
         run(birch, "notes", "ROUTER.middlewares=login", LOGIN);
         run(alder, "printer", FIRST, "outrider.copies=this-node-only");
@@ -312,17 +312,17 @@ class WildcardHostsIT {
                 .forEach((site, status) -> fleet.client(Source.STRANGER).awaitStatus(status, birch, url(site)));
         assertThat(ask(alder, url("printer")).container()).isEqualTo("printer");
         assertThat(fleet.client(Source.STRANGER)
-                        .ask(birch, Visit.of(url("notes")).loggedIn())
+                        .ask(birch, ClientRequest.of(url("notes")).loggedIn())
                         .container())
                 .isEqualTo("notes");
 
-        try (SteadyVisitors strangers = new SteadyVisitors(fleet).at(birch, url("notes"))) {
+        try (SteadyClients strangers = new SteadyClients(fleet).at(birch, url("notes"))) {
             birch.docker().stop("notes");
             alder.docker().stop("shop");
             Stream.of("notes", "shop")
                     .forEach(site -> fleet.client(Source.STRANGER).awaitStatus(503, birch, url(site)));
             strangers.awaitRounds(5);
-            assertThat(strangers.stop()).noneMatch(Answer::reachedContainer);
+            assertThat(strangers.stop()).noneMatch(ClientResponse::reachedContainer);
         }
         assertThat(ask(birch, PREVIEW).container()).isEqualTo("apps");
     }

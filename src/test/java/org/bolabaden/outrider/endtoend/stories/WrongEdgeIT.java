@@ -43,7 +43,7 @@ class WrongEdgeIT {
                     .set(
                             "discovery",
                             "{ca_file: %s, edge: 'http://%s'}"
-                                    .formatted(fleet.pki().authority(), edge));
+                                    .formatted(fleet.pki().ca(), edge));
             // At a wrong edge Outrider does not find its own Traefik's API either.
             alder.traefik().settings("api: {insecure: true}");
             Sites.publish(alder, "blog", "entryPoints: [web]");

@@ -46,19 +46,19 @@ class LocalContainerPortStatesTest {
     }
 
     private ContainerProbeDecision opens(Endpoint port) {
-        own.seen(port, result(Optional.empty(), 0));
-        return own.remedy(backend);
+        own.onResult(port, result(Optional.empty(), 0));
+        return own.decision(backend);
     }
 
     private ContainerProbeDecision fails(Kind kind) {
-        own.seen(PORT, result(Optional.of(kind), 0));
-        return own.remedy(backend);
+        own.onResult(PORT, result(Optional.of(kind), 0));
+        return own.decision(backend);
     }
 
     private ContainerProbeDecision answers(int status) {
-        own.asking(backend);
-        own.answered(backend, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
-        return own.remedy(backend);
+        own.onRequest(backend);
+        own.onResponse(backend, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
+        return own.decision(backend);
     }
 
     @Test
@@ -66,14 +66,14 @@ class LocalContainerPortStatesTest {
         given(false, false, PORT);
         fails(Kind.CONNECT_TIMEOUT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ContainerProbeDecision.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ContainerProbeDecision.PROBE);
     }
 
     @Test
     void aPortThatWasNeverReachedTakesNoContainerBehindALoginOut() {
         given(true, false, PORT);
 
-        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
@@ -81,9 +81,9 @@ class LocalContainerPortStatesTest {
         Endpoint named = new Endpoint("wiki", 80);
         given(true, false, named);
 
-        own.seen(named, result(Optional.of(Kind.REFUSED), 0));
+        own.onResult(named, result(Optional.of(Kind.REFUSED), 0));
 
-        assertThat(own.remedy(backend)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(own.decision(backend)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
@@ -91,7 +91,7 @@ class LocalContainerPortStatesTest {
         given(false, false, PORT);
         opens(PORT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ContainerProbeDecision.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ContainerProbeDecision.PROBE);
         assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
@@ -100,7 +100,7 @@ class LocalContainerPortStatesTest {
         given(true, false, PORT, REPLICA);
         opens(REPLICA);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
@@ -113,23 +113,23 @@ class LocalContainerPortStatesTest {
     @Test
     void aWaitingPageShowsThatAContainerSleeps() {
         given(true, true, PORT);
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.ASK);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.PROBE);
 
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
     void aContainerThatRedirectsSleepsOnceTwoRequestsHaveStartedIt() {
         given(true, true, PORT);
         for (int waking = 0; waking < 2; waking++) {
-            assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.ASK);
+            assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.PROBE);
             answers(302);
             opens(PORT);
         }
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
@@ -139,7 +139,7 @@ class LocalContainerPortStatesTest {
         answers(302);
 
         assertThat(fails(Kind.REFUSED)).isInstanceOf(ContainerProbeDecision.Dead.class);
-        assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
@@ -148,7 +148,7 @@ class LocalContainerPortStatesTest {
         fails(Kind.REFUSED);
         answers(200);
 
-        assertThat(answers(502)).isEqualTo(ContainerProbeDecision.ASK);
+        assertThat(answers(502)).isEqualTo(ContainerProbeDecision.PROBE);
         answers(502);
 
         assertThat(fails(Kind.REFUSED)).isInstanceOf(ContainerProbeDecision.Dead.class);
@@ -159,7 +159,7 @@ class LocalContainerPortStatesTest {
         checked = RegistrySection.TCP;
         given(false, false, PORT);
 
-        assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(opens(PORT)).isEqualTo(ContainerProbeDecision.HEALTHY);
         assertThat(fails(Kind.REFUSED)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
@@ -169,6 +169,6 @@ class LocalContainerPortStatesTest {
         opens(PORT);
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 }

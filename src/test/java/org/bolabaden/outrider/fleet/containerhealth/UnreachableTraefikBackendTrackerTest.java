@@ -31,9 +31,9 @@ class UnreachableTraefikBackendTrackerTest {
         return times == 0 ? PASSED : failed(kind, times - 1).after(result(Optional.of(new FailureReason(kind))));
     }
 
-    private ContainerProbeDecision remedy(ConsecutiveProbeFailures failures, boolean promptCopy) {
-        return UnreachableTraefikBackendTracker.remedy(
-                failures, ContainerProbeDecision.WELL, rateLimiter, () -> promptCopy);
+    private ContainerProbeDecision decision(ConsecutiveProbeFailures failures, boolean promptCopy) {
+        return UnreachableTraefikBackendTracker.decision(
+                failures, ContainerProbeDecision.HEALTHY, rateLimiter, () -> promptCopy);
     }
 
     @Test
@@ -47,24 +47,24 @@ class UnreachableTraefikBackendTrackerTest {
         UnreachableTraefikBackendTracker byEdge = new UnreachableTraefikBackendTracker();
         byEdge.follow(List.of(copy));
 
-        assertThat(byEdge.seen(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
+        assertThat(byEdge.onResult(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
                 .containsExactly(copy);
-        assertThat(remedy(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.ASK);
-        assertThat(byEdge.seen(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
+        assertThat(decision(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.PROBE);
+        assertThat(byEdge.onResult(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
                 .isEmpty();
-        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.WELL);
+        assertThat(decision(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ContainerProbeDecision.HEALTHY);
     }
 
     @Test
     void anEdgeThatHangsTakesItsContainersOutWithoutARequest() {
-        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ContainerProbeDecision.Dead.class);
+        assertThat(decision(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 
     @Test
     void anEdgeThatAnswersLateLosesOnlyTheContainersThatACopyServesSooner() {
         rateLimiter.answered(Duration.ofSeconds(1).toNanos());
 
-        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ContainerProbeDecision.WELL);
-        assertThat(remedy(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ContainerProbeDecision.Dead.class);
+        assertThat(decision(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ContainerProbeDecision.HEALTHY);
+        assertThat(decision(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ContainerProbeDecision.Dead.class);
     }
 }

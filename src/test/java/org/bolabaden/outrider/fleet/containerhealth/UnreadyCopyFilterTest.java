@@ -73,7 +73,7 @@ class UnreadyCopyFilterTest {
                 status);
     }
 
-    private ProbeResult answer(int status) {
+    private ProbeResult response(int status) {
         return result(status < 502, FailureReason.Kind.STATUS, status);
     }
 
@@ -88,25 +88,25 @@ class UnreadyCopyFilterTest {
     @Test
     void aNewReplicaIsStartingUntilItsOwnPortIsOpenAndARequestIsAnswered() {
         docker(Kind.STARTED, NEW);
-        assertThat(gate.overrule(HERE.id(), answer(200))).contains(FailureReason.STARTING);
+        assertThat(gate.overrule(HERE.id(), response(200))).contains(FailureReason.STARTING);
         port(OLD, true);
         port(NEW, false);
-        assertThat(gate.overrule(HERE.id(), answer(200))).contains(FailureReason.STARTING);
+        assertThat(gate.overrule(HERE.id(), response(200))).contains(FailureReason.STARTING);
         gate.judged(HERE.id(), result(false, FailureReason.Kind.ABSENT, 0), now);
         port(NEW, true);
-        assertThat(gate.overrule(HERE.id(), answer(503))).contains(FailureReason.STARTING);
-        assertThat(gate.overrule(HERE.id(), answer(200))).isEmpty();
+        assertThat(gate.overrule(HERE.id(), response(503))).contains(FailureReason.STARTING);
+        assertThat(gate.overrule(HERE.id(), response(200))).isEmpty();
 
-        gate.judged(HERE.id(), answer(200), now);
+        gate.judged(HERE.id(), response(200), now);
 
-        assertThat(gate.overrule(HERE.id(), answer(503))).isEmpty();
+        assertThat(gate.overrule(HERE.id(), response(503))).isEmpty();
     }
 
     @Test
-    void afterARestartALoginsAnswerDoesNotCountBeforeThePortIsCheckedAgain() {
+    void afterARestartALoginsResponseDoesNotCountBeforeThePortIsCheckedAgain() {
         docker(Kind.STARTED, OLD);
 
-        assertThat(gate.overrule(HERE.id(), answer(401))).contains(FailureReason.STARTING);
+        assertThat(gate.overrule(HERE.id(), response(401))).contains(FailureReason.STARTING);
     }
 
     @Test
@@ -124,7 +124,7 @@ class UnreadyCopyFilterTest {
         now = now.plusSeconds(61);
         port(NEW, false);
 
-        assertThat(gate.condition(HERE.id())).contains(CopyUnreadyReason.REPLICA_FAILS);
+        assertThat(gate.unreadyReason(HERE.id())).contains(CopyUnreadyReason.REPLICA_FAILS);
     }
 
     @Test
@@ -144,7 +144,7 @@ class UnreadyCopyFilterTest {
         docker(Kind.ONE_OFF, NEW);
         up.remove(THERE.id());
 
-        assertThat(gate.judged(THERE.id(), answer(502), now))
+        assertThat(gate.judged(THERE.id(), response(502), now))
                 .extracting(DiscoveredBackend::backend)
                 .containsExactly(HERE);
         assertThat(gate.closed(HERE.id())).isEmpty();
@@ -153,9 +153,9 @@ class UnreadyCopyFilterTest {
     @Test
     void twoCopiesNeverStepBackForEachOther() {
         docker(Kind.STOPPING, OLD);
-        gate.heard(Map.of(THERE.node(), gate.entries()), now);
+        gate.onReports(Map.of(THERE.node(), gate.entries()), now);
 
-        assertThat(gate.condition(THERE.id())).contains(CopyUnreadyReason.STOPPING);
+        assertThat(gate.unreadyReason(THERE.id())).contains(CopyUnreadyReason.STOPPING);
         assertThat(gate.closed(HERE.id())).isEmpty();
         assertThat(gate.closed(THERE.id())).isEmpty();
     }

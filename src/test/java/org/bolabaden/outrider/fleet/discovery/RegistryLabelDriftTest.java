@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,13 +31,13 @@ class RegistryLabelDriftTest {
                         configDirectory.registry(configDirectory.settings()),
                         Map.of(
                                 new NodeName("node2"),
-                                Offers.at("10.8.0.2", Offers.route("www.example.org")),
+                                TestRoutes.at("10.8.0.2", TestRoutes.route("www.example.org")),
                                 new NodeName("node3"),
-                                Offers.at("10.8.0.3", Offers.route("other.example.org")),
+                                TestRoutes.at("10.8.0.3", TestRoutes.route("other.example.org")),
                                 new NodeName("node4"),
-                                Offers.at(
+                                TestRoutes.at(
                                         "10.8.0.4",
-                                        Offers.route("shop.example.org").gone(Offers.NOW)))))
+                                        TestRoutes.route("shop.example.org").gone(TestRoutes.NOW)))))
                 .containsExactly(new RegistryLabelDrift(
                         "shop.example.org",
                         new TreeSet<>(List.of(new NodeName("node1"), new NodeName("node2"))),

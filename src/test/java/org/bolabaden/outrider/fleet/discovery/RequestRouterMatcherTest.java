@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
@@ -36,18 +36,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequestRouterMatcherTest {
     private static final String SHOP = "shop.example.org";
     private static final String WHOLE = "Host(`" + SHOP + "`)";
-    private static final Map<NodeName, NodeRoutes> OFFERS = Map.of(
+    private static final Map<NodeName, NodeRoutes> ROUTES = Map.of(
             HERE,
             at(
                     "10.8.0.1",
-                    Offers.route(SHOP, WHOLE, "pages", 80, NOW, 10),
-                    Offers.route(SHOP, WHOLE + " && PathPrefix(`/api/old`)", "old", 80, NOW, 11)),
+                    TestRoutes.route(SHOP, WHOLE, "pages", 80, NOW, 10),
+                    TestRoutes.route(SHOP, WHOLE + " && PathPrefix(`/api/old`)", "old", 80, NOW, 11)),
             OTHER,
-            Offers.keeping(
+            TestRoutes.keeping(
                     at(
                             "10.8.0.2",
-                            Offers.route(SHOP, WHOLE + " && PathPrefix(`/api`)", "api", 80, NOW, 12),
-                            Offers.route(
+                            TestRoutes.route(SHOP, WHOLE + " && PathPrefix(`/api`)", "api", 80, NOW, 12),
+                            TestRoutes.route(
                                     SHOP, WHOLE + " && PathPrefix(`/raw`) && Query(`v`, `1`)", "raw", 80, NOW, 20)),
                     SHOP,
                     WHOLE + " && PathPrefix(`/dashboard`)",
@@ -67,14 +67,15 @@ class RequestRouterMatcherTest {
             """)
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
             throws Exception {
-        Optional<RequestDestination> taker =
-                new RequestRouterMatcher(state(directory, OFFERS), List.of(), RouteLookupRequest.of(asked)).taker();
+        Optional<RequestDestination> taker = new RequestRouterMatcher(
+                        state(directory, ROUTES), List.of(), RouteLookupRequest.of(asked))
+                .destination();
 
         switch (taker.orElse(new RequestDestination.OtherRouter("nothing"))) {
             case RequestDestination.OfService service ->
                 assertThat(service.name()).hasToString(named);
             case RequestDestination.OtherRouter router ->
-                assertThat(router.told()).startsWith(named);
+                assertThat(router.description()).startsWith(named);
         }
     }
 
@@ -84,7 +85,7 @@ class RequestRouterMatcherTest {
                 URI.create("https://10.8.0.1:443"),
                 Optional.of(URI.create("http://10.8.0.1")),
                 new TraefikEntryPointNames(Optional.of("websecure"), Optional.of("web"), true, true),
-                List.of(Offers.route(SHOP)
+                List.of(TestRoutes.route(SHOP)
                         .with(EntryPointScheme.HTTP, new OwnerRouter(24, 24, "", HeaderHopRequirements.NONE))),
                 List.of(),
                 List.of(),
@@ -92,11 +93,11 @@ class RequestRouterMatcherTest {
                 Optional.empty());
         ConfigWithDiscoveredServices discovered = state(directory, Map.of(HERE, redirecting));
 
-        assertThat(new RequestRouterMatcher(discovered, List.of(), RouteLookupRequest.of(SHOP + "/")).taker())
+        assertThat(new RequestRouterMatcher(discovered, List.of(), RouteLookupRequest.of(SHOP + "/")).destination())
                 .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
-    private static ConfigWithDiscoveredServices state(Path directory, Map<NodeName, NodeRoutes> offers)
+    private static ConfigWithDiscoveredServices state(Path directory, Map<NodeName, NodeRoutes> routesByNode)
             throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """
@@ -111,6 +112,6 @@ class RequestRouterMatcherTest {
         return SharedServicesFixture.state(
                 new Configuration(settings, configDirectory.registry(settings), NOW),
                 new DiscoveredServicesMergeResult.Input(
-                        offers, Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
+                        routesByNode, Map.of(), HopProbeSnapshot.NOTHING, "", AbsentNodes.ALL_ALIVE));
     }
 }

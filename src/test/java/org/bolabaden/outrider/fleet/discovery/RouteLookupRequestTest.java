@@ -24,7 +24,7 @@ class RouteLookupRequestTest {
     void aPatternForTheQueryCanTakeOnlyARequestThatHasAQuery() {
         Rule rule = Rule.asWritten("QueryRegexp(`view`, `^r`)");
 
-        assertThat(RouteLookupRequest.of("example.org/").by(rule)).isEqualTo(Rule.Answer.NO);
-        assertThat(RouteLookupRequest.of("example.org/?view=raw").by(rule)).isNotEqualTo(Rule.Answer.NO);
+        assertThat(RouteLookupRequest.of("example.org/").by(rule)).isEqualTo(Rule.Match.NO);
+        assertThat(RouteLookupRequest.of("example.org/?view=raw").by(rule)).isNotEqualTo(Rule.Match.NO);
     }
 }

@@ -38,7 +38,7 @@ class ContainerActivityTest {
         "die:1 restarting absent,,false"
     })
     void onlyAnOrderlyStopIsAnUpdateAndOnlyARemovalAtOnceKeepsACrash(
-            String story, ContainerUpdatePhase step, boolean crash) throws IOException {
+            String story, ContainerUpdatePhase phase, boolean crash) throws IOException {
         ContainerUpdateTracker updates = new ContainerUpdateTracker();
         AutoRemovedContainerCrashes crashes = new AutoRemovedContainerCrashes();
 
@@ -66,11 +66,13 @@ class ContainerActivityTest {
             }
         }
 
-        Map<ContainerUpdateAnnouncement, Set<String>> told =
+        Map<ContainerUpdateAnnouncement, Set<String>> reported =
                 ContainerUpdateAnnouncement.read(updates.entries().stream());
-        assertThat(told.keySet().stream().map(ContainerUpdateAnnouncement::step).findFirst())
-                .isEqualTo(Optional.ofNullable(step));
-        assertThat(told.values()).allMatch(Set.of(REQUEST)::equals);
+        assertThat(reported.keySet().stream()
+                        .map(ContainerUpdateAnnouncement::phase)
+                        .findFirst())
+                .isEqualTo(Optional.ofNullable(phase));
+        assertThat(reported.values()).allMatch(Set.of(REQUEST)::equals);
         assertThat(removed.containsKey(REQUEST)).isEqualTo(crash);
     }
 

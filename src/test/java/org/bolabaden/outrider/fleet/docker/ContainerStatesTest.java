@@ -91,19 +91,19 @@ class ContainerStatesTest {
 
     @Test
     void aLaterListingHasTheContainersNewStateAndNewLabels() throws IOException {
-        KeyedMemoizer<String, ContainerStates.Asker> last = new KeyedMemoizer<>();
+        KeyedMemoizer<String, ContainerStates.Requester> last = new KeyedMemoizer<>();
         String renamed = RULE.replace("Shop.example", "store.example");
         readAgain(listed("web", "running", "Up 1 second", RULE), last);
 
         ContainerStates stopped = readAgain(listed("web", "exited", "Exited (0) now", RULE), last);
         ContainerStates replaced = readAgain(listed("web", "running", "Up 1 second", renamed), last);
 
-        assertThat(stopped.askers().getFirst().state().kind()).isEqualTo(ContainerState.Kind.STOPPED);
+        assertThat(stopped.requesters().getFirst().state().kind()).isEqualTo(ContainerState.Kind.STOPPED);
         assertThat(replaced.ofRouter("Shop@docker", "store.example.org")).isPresent();
         assertThat(replaced.ofRouter("Shop@docker", "shop.example.org")).isEmpty();
     }
 
-    private static ContainerStates readAgain(String container, KeyedMemoizer<String, ContainerStates.Asker> last)
+    private static ContainerStates readAgain(String container, KeyedMemoizer<String, ContainerStates.Requester> last)
             throws IOException {
         return ContainerStates.read(json("[" + container + "]"), _ -> MissingNode.getInstance(), _ -> false, last);
     }

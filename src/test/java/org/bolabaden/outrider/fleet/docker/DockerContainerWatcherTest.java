@@ -64,7 +64,7 @@ class DockerContainerWatcherTest {
 
     private List<String> present() {
         return stage.seen().stream()
-                .flatMap(seen -> seen.offers().stream())
+                .flatMap(seen -> seen.published().stream())
                 .map(PublishedPortService::name)
                 .toList();
     }

@@ -43,7 +43,7 @@ class PodmanTest {
     }
 
     @Test
-    void aContainerOnTheHostsNetworkIsOfferedAndOneWithoutANetworkIsNot() throws Exception {
+    void aContainerOnTheHostsNetworkIsSharedAndOneWithoutANetworkIsNot() throws Exception {
         Debian.needRoot();
         Debian.need("podman", "podman");
         Debian.need("runc", "runc");
@@ -60,8 +60,10 @@ class PodmanTest {
                         .ignoreExceptionsInstanceOf(IOException.class)
                         .until(new DockerApi(socket)::containers, all -> all.size() == 2));
 
-                assertThat(read.offers()).extracting(PublishedPortService::name).containsExactly("cache");
-                assertThat(read.home())
+                assertThat(read.published())
+                        .extracting(PublishedPortService::name)
+                        .containsExactly("cache");
+                assertThat(read.notReached())
                         .extracting(LocalPublishedServices.NotReached::container)
                         .containsExactly("alone");
             } finally {

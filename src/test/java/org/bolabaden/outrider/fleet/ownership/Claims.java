@@ -32,7 +32,7 @@ public final class Claims {
     private String host = SHOP;
     private String path = "";
     private final Map<EntryPointScheme, Integer> priorities = new EnumMap<>(Map.of(EntryPointScheme.HTTPS, 30));
-    private RouteClaim.Guard guard = RouteClaim.Guard.NONE;
+    private RouteClaim.AccessControl access = RouteClaim.AccessControl.NONE;
     private CopyPolicy copyPolicy = CopyPolicy.UNSAID;
     private Optional<Instant> gone = Optional.empty();
 
@@ -93,13 +93,13 @@ public final class Claims {
         return this;
     }
 
-    Claims guard(RouteClaim.Guard other) {
-        guard = other;
+    Claims accessControl(RouteClaim.AccessControl other) {
+        access = other;
         return this;
     }
 
     Claims login() {
-        return guard(new RouteClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false));
+        return accessControl(new RouteClaim.AccessControl(List.of(), AuthMiddlewarePresence.LOGIN, false));
     }
 
     Claims copies(CopyPolicy other) {
@@ -118,9 +118,9 @@ public final class Claims {
                 0,
                 node,
                 host + " " + application,
-                RouteClaim.Asker.router(RouteClaim.Source.TRAEFIK, application, application),
+                RouteClaim.Requester.router(RouteClaim.Source.TRAEFIK, application, application),
                 new RouteClaim.Requests(host + path, path.isEmpty(), path.isEmpty(), Map.copyOf(priorities)),
-                guard,
+                access,
                 copyPolicy,
                 RouteClaim.Sharing.SHARED,
                 at(minute),

@@ -44,19 +44,19 @@ class HostNameOwnershipRulesPropertiesTest {
         Claims claim = Claims.of(node, "app" + application + path, random.nextInt(LAST_MINUTE))
                 .priority(30 + random.nextInt(2))
                 .path(path)
-                .guard(List.of(
-                                RouteClaim.Guard.NONE,
-                                new RouteClaim.Guard(List.of(), AuthMiddlewarePresence.LOGIN, false),
-                                new RouteClaim.Guard(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
+                .accessControl(List.of(
+                                RouteClaim.AccessControl.NONE,
+                                new RouteClaim.AccessControl(List.of(), AuthMiddlewarePresence.LOGIN, false),
+                                new RouteClaim.AccessControl(List.of("10.0.0.0/8"), AuthMiddlewarePresence.NONE, true))
                         .get(application))
                 .copies(CopyPolicy.values()[random.nextInt(3)]);
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();
     }
 
     private static HostNameOwnershipRules owners(Random random) {
-        Registry files = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
+        Registry registry = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
         AbsentNodes alderIsDead = new AbsentNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
-        return new HostNameOwnershipRules(files, random.nextBoolean() ? alderIsDead : AbsentNodes.ALL_ALIVE);
+        return new HostNameOwnershipRules(registry, random.nextBoolean() ? alderIsDead : AbsentNodes.ALL_ALIVE);
     }
 
     private static List<RouteClaim> serving(HostNameOwnership ownership) {
@@ -78,7 +78,7 @@ class HostNameOwnershipRulesPropertiesTest {
         List<RouteClaim> claims = claims(random);
         HostNameOwnershipRules owners = owners(random);
         HostNameOwnership ownership = owners.of(claims);
-        List<NodeName> listed = owners.files().discovery().of(Claims.SHOP).nodes();
+        List<NodeName> listed = owners.registry().discovery().of(Claims.SHOP).nodes();
 
         assertThat(Stream.concat(
                         serving(ownership).stream().filter(RouteClaim::runs),
@@ -106,16 +106,16 @@ class HostNameOwnershipRulesPropertiesTest {
     }
 
     @Property(tries = 10_000, seed = "4")
-    void aDeathAloneGivesNoGuardedRequestsToAnotherApplication(@ForAll Random random) {
+    void aDeathAloneGivesNoProtectedRequestsToAnotherApplication(@ForAll Random random) {
         List<RouteClaim> claims = claims(random);
         AbsentNodes death = new AbsentNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
-        List<RouteClaim> guarded =
+        List<RouteClaim> restricted =
                 serving(new HostNameOwnershipRules(Claims.registry(), AbsentNodes.ALL_ALIVE).of(claims)).stream()
-                        .filter(claim -> claim.isGuarded() && claim.runs())
+                        .filter(claim -> claim.isProtected() && claim.runs())
                         .toList();
 
         assertThat(serving(new HostNameOwnershipRules(Claims.registry(), death).of(claims)))
-                .containsAll(guarded);
+                .containsAll(restricted);
     }
 
     @Property(tries = 10_000, seed = "5")

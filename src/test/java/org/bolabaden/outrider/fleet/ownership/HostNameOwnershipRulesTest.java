@@ -78,7 +78,7 @@ class HostNameOwnershipRulesTest {
     }
 
     @Test
-    void aGuardedHostDoesNotFallToTheOtherKindOfLabelWhileItsContainerRestarts() {
+    void aProtectedHostDoesNotFallToTheOtherKindOfLabelWhileItsContainerRestarts() {
         RouteClaim restarting = of(ALDER, "shop", 1).login().gone(5).build();
 
         assertThat(serving(restarting, published(BIRCH, 2))).containsExactly(restarting);
@@ -95,7 +95,7 @@ class HostNameOwnershipRulesTest {
     }
 
     @Test
-    void aGuardedCopyInheritsAnAgeAboveThatOfTheRivalWhichHadLost() {
+    void aProtectedCopyInheritsAnAgeAboveThatOfTheRivalWhichHadLost() {
         RouteClaim owner = of(ALDER, "shop", 1).login().build();
         RouteClaim rival = of(BIRCH, "shop", 2).build();
         RouteClaim copy = of(CEDAR, "shop", 3).login().build();
@@ -122,15 +122,15 @@ class HostNameOwnershipRulesTest {
 
     @Test
     void aCopyWithoutTheLoginJoinsNoPoolEvenOnAListedNodeOrAfterTheOwnersDeath() {
-        RouteClaim guarded = of(ALDER, "shop", 1).login().build();
+        RouteClaim restricted = of(ALDER, "shop", 1).login().build();
         RouteClaim open = of(BIRCH, "shop", 2).build();
-        assertThat(serving(guarded, open)).containsExactly(guarded);
+        assertThat(serving(restricted, open)).containsExactly(restricted);
 
         alderDiesAt(5);
-        assertThat(serving(guarded, open)).containsExactly(guarded);
+        assertThat(serving(restricted, open)).containsExactly(restricted);
 
         files = Claims.registry(ALDER, BIRCH);
-        assertThat(serving(guarded, open)).containsExactly(guarded);
+        assertThat(serving(restricted, open)).containsExactly(restricted);
     }
 
     @Test
@@ -187,7 +187,7 @@ class HostNameOwnershipRulesTest {
     }
 
     @Test
-    void aGuardedNameOfADeadNodeDoesNotPassToTheApplicationThatHadLostIt() {
+    void aProtectedNameOfADeadNodeDoesNotPassToTheApplicationThatHadLostIt() {
         RouteClaim dead = of(ALDER, "shop", 1).login().build();
         RouteClaim waiting = of(BIRCH, "other", 2).build();
         RouteClaim rescue = of(CEDAR, "shop-rescue", 6).login().build();
@@ -200,7 +200,7 @@ class HostNameOwnershipRulesTest {
     }
 
     @Test
-    void aGuardedPathOfADeadNodeDoesNotFallToARouterForTheWholeHost() {
+    void aProtectedPathOfADeadNodeDoesNotFallToARouterForTheWholeHost() {
         RouteClaim admin = of(ALDER, "admin", 1).path("/admin").login().build();
         RouteClaim rescue = of(BIRCH, "shop", 6).build();
         alderDiesAt(5);

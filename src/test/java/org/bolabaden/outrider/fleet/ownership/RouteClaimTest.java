@@ -24,7 +24,7 @@ class RouteClaimTest {
     private static final RouteClaim OWNER = of(ALDER, "shop", 5).build();
 
     private static Claims listing(Claims claim, String... ranges) {
-        return claim.guard(new RouteClaim.Guard(List.of(ranges), AuthMiddlewarePresence.NONE, true));
+        return claim.accessControl(new RouteClaim.AccessControl(List.of(ranges), AuthMiddlewarePresence.NONE, true));
     }
 
     /** Another application with the owner's rule. */
@@ -66,9 +66,9 @@ class RouteClaimTest {
                 0,
                 BIRCH,
                 "other",
-                RouteClaim.Asker.router(RouteClaim.Source.TRAEFIK, "other", "other"),
+                RouteClaim.Requester.router(RouteClaim.Source.TRAEFIK, "other", "other"),
                 all,
-                RouteClaim.Guard.NONE,
+                RouteClaim.AccessControl.NONE,
                 CopyPolicy.UNSAID,
                 RouteClaim.Sharing.SHARED,
                 Claims.at(9),
@@ -99,10 +99,10 @@ class RouteClaimTest {
     void aCopyWithALoginIsNoCopyOfOneThatCertainlyHasNone(
             AuthMiddlewarePresence one, AuthMiddlewarePresence other, boolean copies) {
         RouteClaim first = of(ALDER, "shop", 5)
-                .guard(new RouteClaim.Guard(List.of(), one, false))
+                .accessControl(new RouteClaim.AccessControl(List.of(), one, false))
                 .build();
         RouteClaim second = of(BIRCH, "shop", 9)
-                .guard(new RouteClaim.Guard(List.of(), other, false))
+                .accessControl(new RouteClaim.AccessControl(List.of(), other, false))
                 .build();
 
         assertThat(first.isCopyOf(second)).isEqualTo(copies);
@@ -118,7 +118,7 @@ class RouteClaimTest {
     }
 
     @Test
-    void theDescriptionNamesTheNodeTheApplicationAndItsGuard() {
+    void theDescriptionNamesTheNodeTheApplicationAndItsAccessControl() {
         assertThat(of(ALDER, "shop", 5).login().build().description()).isEqualTo("alder (shop, with authentication)");
         assertThat(OWNER.description()).isEqualTo("alder (shop)");
         assertThat(listing(of(ALDER, "shop", 5), "192.0.2.0/24", "10.8.0.0/24")

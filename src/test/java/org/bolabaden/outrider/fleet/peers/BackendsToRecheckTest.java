@@ -46,7 +46,7 @@ class BackendsToRecheckTest {
                 .collect(Collectors.toMap(other -> other, other -> URI.create("http://" + other + ":9180")));
         return Peers.NONE
                 .following(urls, Map.of(), true, NOW)
-                .heard(Map.of(node, new StoredPeerState.News(view(node, notUp))), NOW);
+                .heard(Map.of(node, new StoredPeerState.Changed(view(node, notUp))), NOW);
     }
 
     private static BackendsToRecheck heard(
@@ -61,24 +61,24 @@ class BackendsToRecheckTest {
 
     @Test
     void anObserverThatTakesABackendDownHasItLookedAt() {
-        BackendsToRecheck news =
+        BackendsToRecheck recheck =
                 heard(observer, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN, BackendVerdict.Status.UP);
 
-        assertThat(news.down()).containsExactly(SITE.id());
-        assertThat(news.up()).isEmpty();
+        assertThat(recheck.down()).containsExactly(SITE.id());
+        assertThat(recheck.up()).isEmpty();
     }
 
     @Test
     void anObserverThatBringsABackendUpHasItLookedAt() {
-        BackendsToRecheck news =
+        BackendsToRecheck recheck =
                 heard(observer, BackendVerdict.Status.DOWN, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN);
 
-        assertThat(news.up()).containsExactly(SITE.id());
-        assertThat(news.down()).isEmpty();
+        assertThat(recheck.up()).containsExactly(SITE.id());
+        assertThat(recheck.down()).isEmpty();
     }
 
     @Test
-    void whatThisNodeHoldsAlreadyIsNoNews() {
+    void aStatusThatThisNodeHasAlreadyCausesNoRecheck() {
         assertThat(heard(observer, BackendVerdict.Status.UP, BackendVerdict.Status.DOWN, BackendVerdict.Status.DOWN)
                         .down())
                 .isEmpty();
@@ -89,10 +89,10 @@ class BackendsToRecheckTest {
 
     @Test
     void anObserverThatHoldsABackendDownHasNotBroughtItUp() {
-        BackendsToRecheck news =
+        BackendsToRecheck recheck =
                 heard(observer, BackendVerdict.Status.DOWN, BackendVerdict.Status.HELD, BackendVerdict.Status.DOWN);
 
-        assertThat(news.up()).isEmpty();
+        assertThat(recheck.up()).isEmpty();
     }
 
     @Test
@@ -120,9 +120,9 @@ class BackendsToRecheckTest {
         others.remove(stranger);
         NodeReport all = view(stranger, as(BackendVerdict.Status.DOWN));
 
-        assertThat(all.forMany(HealthCheckAssignment.of(stranger, others, List.of(SITE), 3))
+        assertThat(all.forStore(HealthCheckAssignment.of(stranger, others, List.of(SITE), 3))
                         .notUp())
                 .isEmpty();
-        assertThat(all.forMany(HealthCheckAssignment.ALL).notUp()).isEqualTo(all.notUp());
+        assertThat(all.forStore(HealthCheckAssignment.ALL).notUp()).isEqualTo(all.notUp());
     }
 }

@@ -36,9 +36,9 @@ class DrainClocksTest {
                 Optional.of(END.plus(ahead)),
                 false,
                 TWO);
-        LocalDrains told = LocalDrains.NONE.with(Drains.NONE.with(drain)).toldAt(sent.plus(ahead));
-        return Optional.of(
-                sent(new NodeReport(TWO, "1", "abc", NOW, Optional.empty(), 0, Map.of(), told, Map.of(), Map.of())));
+        LocalDrains reported = LocalDrains.NONE.with(Drains.NONE.with(drain)).sharedAt(sent.plus(ahead));
+        return Optional.of(sent(
+                new NodeReport(TWO, "1", "abc", NOW, Optional.empty(), 0, Map.of(), reported, Map.of(), Map.of())));
     }
 
     private static NodeReport sent(NodeReport report) {
@@ -69,7 +69,7 @@ class DrainClocksTest {
         NodeReport known = peers.answered(TWO, report(-660, NOW), NOW)
                 .of(TWO)
                 .orElseThrow()
-                .view()
+                .lastReport()
                 .orElseThrow();
 
         Peers restarted = Peers.NONE.following(URLS, Map.of(TWO, sent(known)), false, NOW.plusSeconds(100));
@@ -79,6 +79,6 @@ class DrainClocksTest {
 
     @Test
     void aNodeWithoutAnEndToKeepTellsNoTimeSoThatItsReportStaysTheSame() {
-        assertThat(LocalDrains.NONE.toldAt(NOW)).isEqualTo(LocalDrains.NONE.toldAt(END));
+        assertThat(LocalDrains.NONE.sharedAt(NOW)).isEqualTo(LocalDrains.NONE.sharedAt(END));
     }
 }

@@ -88,18 +88,19 @@ class EtcdPeerStoreTest {
         }
     }
 
-    private EtcdPeerStore carrier(List<URI> endpoints, Optional<LoginCredentials> login, String node, Ears ears) {
-        return carrier(
+    private EtcdPeerStore store(
+            List<URI> endpoints, Optional<LoginCredentials> login, String node, RecordingStoreListener ears) {
+        return store(
                 new PeerStateStoreSettings.Etcd(endpoints, login, Optional.empty(), Optional.empty(), "/outrider/"),
                 node,
                 ears);
     }
 
-    private EtcdPeerStore carrier(PeerStateStoreSettings.Etcd settings, String node, Ears ears) {
-        EtcdPeerStore carrier = new EtcdPeerStore(vertx, settings, INTERVAL, new NodeName(node), ears);
-        open.add(carrier);
-        carrier.follow(Set.of(new NodeName("node1"), new NodeName("node2")));
-        return carrier;
+    private EtcdPeerStore store(PeerStateStoreSettings.Etcd settings, String node, RecordingStoreListener ears) {
+        EtcdPeerStore store = new EtcdPeerStore(vertx, settings, INTERVAL, new NodeName(node), ears);
+        open.add(store);
+        store.follow(Set.of(new NodeName("node1"), new NodeName("node2")));
+        return store;
     }
 
     private String call(String path, String body) {
@@ -123,22 +124,22 @@ class EtcdPeerStoreTest {
 
     @Test
     void twoHearOfEachOtherAndOfWhoSaysNothingMore() {
-        Ears first = new Ears();
-        EtcdPeerStore one = carrier(List.of(url), Optional.empty(), "node1", first);
-        Ears second = new Ears();
-        EtcdPeerStore two = carrier(List.of(url), Optional.empty(), "node2", second);
-        long again = vertx.setPeriodic(200, tick -> one.publish(Ears.view("node1", "a")));
-        two.publish(Ears.view("node2", "b"));
+        RecordingStoreListener first = new RecordingStoreListener();
+        EtcdPeerStore one = store(List.of(url), Optional.empty(), "node1", first);
+        RecordingStoreListener second = new RecordingStoreListener();
+        EtcdPeerStore two = store(List.of(url), Optional.empty(), "node2", second);
+        long again = vertx.setPeriodic(200, tick -> one.publish(RecordingStoreListener.view("node1", "a")));
+        two.publish(RecordingStoreListener.view("node2", "b"));
 
         await().atMost(SOON)
                 .until(() -> second.registry("node1").equals("a")
                         && first.registry("node2").equals("b"));
-        two.publish(Ears.view("node2", "c"));
+        two.publish(RecordingStoreListener.view("node2", "c"));
         await().atMost(SOON).until(() -> first.registry("node2").equals("c"));
         // node2 publishes nothing more, as if its checks had stalled, so its lease expires.
         await().atMost(SOON).until(() -> first.isAbsent("node2"));
         assertThat(second.isAbsent("node1")).isFalse();
-        two.publish(Ears.view("node2", "d"));
+        two.publish(RecordingStoreListener.view("node2", "d"));
         await().atMost(SOON)
                 .until(() -> !first.isAbsent("node2") && first.registry("node2").equals("d"));
         vertx.cancelTimer(again);
@@ -147,8 +148,8 @@ class EtcdPeerStoreTest {
     @Test
     void aMemberThatIsDeadIsFollowedByTheNext() throws IOException {
         URI dead = URI.create("http://127.0.0.1:" + FreePorts.next());
-        Ears ears = new Ears();
-        carrier(List.of(dead, url), Optional.empty(), "node1", ears);
+        RecordingStoreListener ears = new RecordingStoreListener();
+        store(List.of(dead, url), Optional.empty(), "node1", ears);
 
         await().atMost(SOON).until(ears::reaches);
 
@@ -168,12 +169,12 @@ class EtcdPeerStoreTest {
         requirePassword();
         Path right = Files.writeString(directory.resolve("right"), "s3cret\n");
         Path wrong = Files.writeString(directory.resolve("wrong"), "wr0ng\n");
-        Ears in = new Ears();
-        Ears out = new Ears();
+        RecordingStoreListener in = new RecordingStoreListener();
+        RecordingStoreListener out = new RecordingStoreListener();
 
-        carrier(List.of(url), Optional.of(new LoginCredentials(Optional.of("root"), right)), "node1", in)
-                .publish(Ears.view("node1", "a"));
-        carrier(List.of(url), Optional.of(new LoginCredentials(Optional.of("root"), wrong)), "node2", out);
+        store(List.of(url), Optional.of(new LoginCredentials(Optional.of("root"), right)), "node1", in)
+                .publish(RecordingStoreListener.view("node1", "a"));
+        store(List.of(url), Optional.of(new LoginCredentials(Optional.of("root"), wrong)), "node2", out);
 
         await().atMost(SOON).until(() -> in.reaches() && !out.faults().isEmpty());
         assertThat(out.faults().getFirst()).contains("etcd at", "HTTP 4").doesNotContain("wr0ng");
@@ -181,8 +182,8 @@ class EtcdPeerStoreTest {
 
     @Test
     void anInvalidReportIsIgnoredAndNothingElseIsLost() {
-        Ears ears = new Ears();
-        carrier(List.of(url), Optional.empty(), "node1", ears);
+        RecordingStoreListener ears = new RecordingStoreListener();
+        store(List.of(url), Optional.empty(), "node1", ears);
         await().atMost(SOON).until(ears::reaches);
         int early = ears.faults().size();
 
@@ -191,9 +192,9 @@ class EtcdPeerStoreTest {
                 "/v3/kv/put",
                 "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64("/outrider/nodes/node2"), base64("[[[[")));
         call("/v3/kv/put", "{\"key\":\"%s\"}".formatted(base64("/outrider/nodes/")));
-        Ears late = new Ears();
-        EtcdPeerStore two = carrier(List.of(url), Optional.empty(), "node2", late);
-        two.publish(Ears.view("node2", "b"));
+        RecordingStoreListener late = new RecordingStoreListener();
+        EtcdPeerStore two = store(List.of(url), Optional.empty(), "node2", late);
+        two.publish(RecordingStoreListener.view("node2", "b"));
 
         await().atMost(SOON).until(() -> ears.registry("node2").equals("b") && late.reaches());
         assertThat(ears.faults()).as("none but from before etcd had started").hasSize(early);
@@ -216,18 +217,18 @@ class EtcdPeerStoreTest {
                 certificate.toString(),
                 "--key-file",
                 key.toString());
-        Ears shown = new Ears();
-        Ears bare = new Ears();
+        RecordingStoreListener shown = new RecordingStoreListener();
+        RecordingStoreListener bare = new RecordingStoreListener();
 
-        carrier(
+        store(
                         settings(authority, Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key))),
                         "node1",
                         shown)
-                .publish(Ears.view("node1", "a"));
+                .publish(RecordingStoreListener.view("node1", "a"));
         await().atMost(SOON)
                 .untilAsserted(() ->
                         assertThat(shown.reaches()).as("%s", shown.faults()).isTrue());
-        carrier(settings(authority, Optional.empty()), "node2", bare);
+        store(settings(authority, Optional.empty()), "node2", bare);
 
         await().atMost(SOON).until(() -> bare.faults().size() > 1);
         assertThat(bare.reaches()).isFalse();
@@ -243,18 +244,18 @@ class EtcdPeerStoreTest {
         start(
                 "https",
                 "--client-cert-auth",
-                "--trusted-ca-file=" + pki.authority(),
+                "--trusted-ca-file=" + pki.ca(),
                 "--cert-file=" + named.certificate(),
                 "--key-file=" + named.key());
-        Ears ears = new Ears();
+        RecordingStoreListener ears = new RecordingStoreListener();
         Path certificate = Files.copy(named.certificate(), directory.resolve("own.pem"));
         Path key = Files.copy(named.key(), directory.resolve("own.key"));
-        carrier(
+        store(
                 new PeerStateStoreSettings.Etcd(
                         List.of(url),
                         Optional.of(new LoginCredentials(
                                 Optional.of("root"), Files.writeString(directory.resolve("right"), "s3cret"))),
-                        Optional.of(pki.authority()),
+                        Optional.of(pki.ca()),
                         Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)),
                         "/outrider/"),
                 "node1",

@@ -77,10 +77,10 @@ class HealthCheckAssignmentTest {
 
     @Test
     void dutiesAreSpreadEvenly() {
-        HealthCheckAssignment duties = of(node(0), nodes(20), 3);
+        HealthCheckAssignment assignment = of(node(0), nodes(20), 3);
         Map<NodeName, Integer> counts = new HashMap<>();
         BACKENDS.forEach(
-                backend -> duties.observers(backend.id()).forEach(node -> counts.merge(node, 1, Integer::sum)));
+                backend -> assignment.observers(backend.id()).forEach(node -> counts.merge(node, 1, Integer::sum)));
 
         // 30 each on average; by chance, four standard deviations are 20.
         assertThat(counts.values()).hasSize(20).allMatch(count -> count >= 10 && count <= 50);
@@ -96,9 +96,9 @@ class HealthCheckAssignmentTest {
     }
 
     private static List<Duration> seldom(int count) {
-        HealthCheckAssignment duties = of(node(0), nodes(count), 3);
+        HealthCheckAssignment assignment = of(node(0), nodes(count), 3);
         return BACKENDS.stream()
-                .flatMap(backend -> duties.seldom(backend.id()).stream())
+                .flatMap(backend -> assignment.seldom(backend.id()).stream())
                 .toList();
     }
 
@@ -107,10 +107,10 @@ class HealthCheckAssignmentTest {
         List<Backend> own = IntStream.range(0, 50)
                 .mapToObj(number -> TestBackends.local("site" + number, "node0", 8080))
                 .toList();
-        HealthCheckAssignment duties = HealthCheckAssignment.of(node(0), nodes(20), own, 3);
+        HealthCheckAssignment assignment = HealthCheckAssignment.of(node(0), nodes(20), own, 3);
 
-        assertThat(own).allMatch(backend -> duties.seldom(backend.id()).isEmpty());
-        assertThat(own).anyMatch(backend -> !duties.observes(backend.id()));
+        assertThat(own).allMatch(backend -> assignment.seldom(backend.id()).isEmpty());
+        assertThat(own).anyMatch(backend -> !assignment.observes(backend.id()));
     }
 
     @Test
@@ -129,10 +129,10 @@ class HealthCheckAssignmentTest {
 
     @Test
     void theObserversAreTheSameOnEveryNodeWhateverItsVersion() {
-        HealthCheckAssignment duties = HealthCheckAssignment.of(node(0), nodes(12), BACKENDS.subList(0, 4), 3);
+        HealthCheckAssignment assignment = HealthCheckAssignment.of(node(0), nodes(12), BACKENDS.subList(0, 4), 3);
 
         assertThat(BACKENDS.subList(0, 4))
-                .extracting(backend -> duties.observers(backend.id()))
+                .extracting(backend -> assignment.observers(backend.id()))
                 .containsExactly(
                         List.of(node(10), node(11), node(0)),
                         List.of(node(11), node(10), node(2)),
@@ -142,15 +142,15 @@ class HealthCheckAssignmentTest {
 
     @Test
     void thisNodesOwnDutiesAreThoseThatAllSeeInIt() {
-        HealthCheckAssignment duties = of(node(0), nodes(12), 3);
+        HealthCheckAssignment assignment = of(node(0), nodes(12), 3);
 
-        assertThat(duties.observers()).isNotEmpty();
+        assertThat(assignment.observers()).isNotEmpty();
         assertThat(HealthCheckAssignment.ALL.observers()).isEmpty();
         assertThat(of(node(0), nodes(3), 3).observers()).isEmpty();
         assertThat(BACKENDS).allSatisfy(backend -> {
-            boolean observed = duties.observers(backend.id()).contains(node(0));
-            assertThat(duties.observes(backend.id())).isEqualTo(observed);
-            assertThat(duties.seldom(backend.id()).isEmpty()).isEqualTo(observed);
+            boolean observed = assignment.observers(backend.id()).contains(node(0));
+            assertThat(assignment.observes(backend.id())).isEqualTo(observed);
+            assertThat(assignment.seldom(backend.id()).isEmpty()).isEqualTo(observed);
             assertThat(HealthCheckAssignment.ALL.observes(node(7), backend.id()))
                     .isTrue();
         });
@@ -166,7 +166,7 @@ class HealthCheckAssignmentTest {
                 false,
                 plain.weight(),
                 plain.url(),
-                plain.upstreamTls(),
+                plain.backendTls(),
                 new HealthCheckDefinition.Tcp(
                         new HealthCheckDefinition.Schedule(Duration.ofMinutes(2), Duration.ofSeconds(1))));
         Set<NodeName> others = nodes(1000);

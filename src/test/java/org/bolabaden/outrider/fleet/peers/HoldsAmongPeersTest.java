@@ -45,17 +45,17 @@ class HoldsAmongPeersTest {
             return SiteHold.locking(id, name, services, services).endingAt(now.plusSeconds(15));
         }
 
-        byte[] report(LocalDrains told) {
+        byte[] report(LocalDrains reported) {
             return NodeReportJson.write(
-                    new NodeReport(name, "1", "abc", now, Optional.empty(), 0, Map.of(), told, Map.of(), Map.of()));
+                    new NodeReport(name, "1", "abc", now, Optional.empty(), 0, Map.of(), reported, Map.of(), Map.of()));
         }
 
         void hear(Node other) {
-            hear(other, other.drains.told());
+            hear(other, other.drains.shared());
         }
 
-        void hear(Node other, LocalDrains told) {
-            peers = peers.answered(other.name, Optional.of(NodeReportJson.read(other.report(told))), now);
+        void hear(Node other, LocalDrains reported) {
+            peers = peers.answered(other.name, Optional.of(NodeReportJson.read(other.report(reported))), now);
         }
     }
 
@@ -120,7 +120,7 @@ class HoldsAmongPeersTest {
         one.hear(two, LocalDrains.NONE);
 
         assertThat(one.peers.unawareOf(hold)).isEmpty();
-        assertThat(new String(one.report(one.drains.told()), StandardCharsets.UTF_8))
+        assertThat(new String(one.report(one.drains.shared()), StandardCharsets.UTF_8))
                 .contains("\"drains\":[]");
     }
 }

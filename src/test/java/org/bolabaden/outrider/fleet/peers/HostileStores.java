@@ -27,8 +27,8 @@ public final class HostileStores {
 
     private static Reading word(String text) {
         StoredNodeReport word = StoredNodeReport.of(text);
-        Optional<NodeReport> view = PeerStoreClient.understood(new NodeName("node2"), word.text());
-        return view.map(HostilePeers::told).orElse(Reading.of(false));
+        Optional<NodeReport> report = PeerStoreClient.understood(new NodeName("node2"), word.text());
+        return report.map(HostilePeers::told).orElse(Reading.of(false));
     }
 
     /** A response to a range: pairs whose keys and values are in base64. */

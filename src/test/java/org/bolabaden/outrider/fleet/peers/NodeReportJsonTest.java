@@ -57,7 +57,7 @@ class NodeReportJsonTest {
                                 new DrainId(new DrainTarget.OfNode(ONE), TWO, NOW),
                                 new RemainingSessions(Optional.empty(), false)),
                         Map.of(TWO, true, new NodeName("node3"), false))
-                .running(new ContainerNamesByService(Map.of(
+                .withContainerNames(new ContainerNamesByService(Map.of(
                         "wiki",
                         List.of(
                                 new ContainerSummary("wiki-1", Optional.of("wiki:2")),
@@ -138,7 +138,7 @@ class NodeReportJsonTest {
                           {"service": "wiki", "container": "wiki-1", "image": "sha256:0123456789abcdef"}]}
                 """));
 
-        assertThat(report.runs().byService().get("wiki"))
+        assertThat(report.containerNames().byService().get("wiki"))
                 .containsExactly(new ContainerSummary("wiki-1", Optional.of("0123456789ab")));
     }
 }

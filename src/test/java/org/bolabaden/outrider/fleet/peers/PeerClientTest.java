@@ -27,7 +27,7 @@ class PeerClientTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final PeerClient client =
-            new PeerClient(vertx, HostResolver.forClients(vertx), NodeSettings.Peers.DEFAULT, TIMEOUT, look -> {});
+            new PeerClient(vertx, HostResolver.forClients(vertx), NodeSettings.Peers.DEFAULT, TIMEOUT, result -> {});
     private ServerSocket peer;
 
     @BeforeEach
@@ -43,8 +43,8 @@ class PeerClientTest {
         vertx.close();
     }
 
-    private Future<PeerClient.Answer> ask(Duration within) {
-        Promise<PeerClient.Answer> response = Promise.promise();
+    private Future<PeerClient.Response> ask(Duration within) {
+        Promise<PeerClient.Response> response = Promise.promise();
         vertx.runOnContext(now -> client.get("http://127.0.0.1:" + peer.getLocalPort(), Map.of(), within, () -> {})
                 .onComplete(response));
         return response.future();
@@ -66,12 +66,12 @@ class PeerClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf"})
     void aPeerThatLostItsPowerDuringARequestIsAskedOnANewConnection(String lastWords) throws Exception {
-        Future<PeerClient.Answer> first = ask(Duration.ofSeconds(2));
+        Future<PeerClient.Response> first = ask(Duration.ofSeconds(2));
         try (Socket neverClosed = peer.accept()) {
             answer(neverClosed, lastWords);
             assertThat(faultOf(first)).isEqualTo("no answer in time");
 
-            Future<PeerClient.Answer> second = ask(TIMEOUT);
+            Future<PeerClient.Response> second = ask(TIMEOUT);
             try (Socket afterBoot = peer.accept()) {
                 answer(afterBoot, "HTTP/1.1 204 No Content\r\n\r\n");
 

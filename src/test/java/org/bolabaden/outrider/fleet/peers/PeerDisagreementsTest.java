@@ -57,12 +57,12 @@ class PeerDisagreementsTest {
         return view(TWO, "abc", false, notUp);
     }
 
-    private void look(NodeReport own, NodeReport peer, Duration later) {
+    private void compare(NodeReport own, NodeReport peer, Duration later) {
         now = now.plus(later);
         Peers peers = Peers.NONE
                 .following(Map.of(TWO, URI.create("http://node2:9180")), Map.of(), false, now)
                 .answered(TWO, Optional.of(peer), now);
-        PeerDisagreements.Step step = discord.look(own, List.of(SITE, SHOP), peers, HealthCheckAssignment.ALL, now);
+        PeerDisagreements.Step step = discord.after(own, List.of(SITE, SHOP), peers, HealthCheckAssignment.ALL, now);
         discord = step.next();
         events.addAll(step.events());
     }
@@ -73,27 +73,27 @@ class PeerDisagreementsTest {
 
     @Test
     void whatOneSeesDownAndTheOtherUpForTenSecondsIsToldOnceAndSoIsItsEnd() {
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(9));
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(9));
         assertThat(told()).isEmpty();
 
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(1));
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(60));
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(1));
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(60));
         assertThat(told()).containsExactly("peers_disagree");
         assertThat(events.getFirst().reason().orElseThrow())
                 .contains(
                         "node2 sees backends on node3 as down, but this node sees them as up: shop/node3:81, site/node3:80");
 
-        look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(2));
+        compare(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(2));
         assertThat(told()).containsExactly("peers_disagree", "peers_agree");
     }
 
     @Test
-    void theOtherWayRoundTooAndOneBackendMoreIsNoNews() {
+    void theOtherWayRoundTooAndOneBackendMoreIsNotReported() {
         Map<BackendId, BackendVerdict.Status> siteDown = Map.of(SITE.id(), BackendVerdict.Status.DOWN);
-        look(one(siteDown), two(ALL_UP), Duration.ZERO);
-        look(one(BOTH_DOWN), two(ALL_UP), Duration.ofSeconds(10));
-        look(one(siteDown), two(ALL_UP), Duration.ofSeconds(10));
+        compare(one(siteDown), two(ALL_UP), Duration.ZERO);
+        compare(one(BOTH_DOWN), two(ALL_UP), Duration.ofSeconds(10));
+        compare(one(siteDown), two(ALL_UP), Duration.ofSeconds(10));
 
         assertThat(told()).containsExactly("peers_disagree");
         assertThat(events.getFirst().reason().orElseThrow()).contains("node2 sees backends on node3 as up");
@@ -101,7 +101,7 @@ class PeerDisagreementsTest {
 
     @Test
     void whatIsNotJudgedYetOrHeldIsNoDifference() {
-        look(
+        compare(
                 one(ALL_UP),
                 two(Map.of(SITE.id(), BackendVerdict.Status.UNVERIFIED, SHOP.id(), BackendVerdict.Status.HELD)),
                 Duration.ZERO);
@@ -111,10 +111,10 @@ class PeerDisagreementsTest {
 
     @Test
     void whoIsCutOffSeesEverythingDownAndIsNotArguedWith() {
-        look(one(ALL_UP), view(TWO, "abc", true, BOTH_DOWN), Duration.ZERO);
+        compare(one(ALL_UP), view(TWO, "abc", true, BOTH_DOWN), Duration.ZERO);
         assertThat(discord.open()).isEmpty();
 
-        look(view(ONE, "abc", true, BOTH_DOWN), two(ALL_UP), Duration.ZERO);
+        compare(view(ONE, "abc", true, BOTH_DOWN), two(ALL_UP), Duration.ZERO);
 
         assertThat(discord.open()).isEmpty();
     }
@@ -122,12 +122,12 @@ class PeerDisagreementsTest {
     @Test
     void anotherRegistryIsToldWhenItLastsAndVerdictsAreNotComparedThen() {
         NodeReport other = view(TWO, "def", false, BOTH_DOWN);
-        look(one(ALL_UP), other, Duration.ZERO);
-        look(one(ALL_UP), other, Duration.ofSeconds(89));
+        compare(one(ALL_UP), other, Duration.ZERO);
+        compare(one(ALL_UP), other, Duration.ofSeconds(89));
         assertThat(told()).isEmpty();
 
-        look(one(ALL_UP), other, Duration.ofSeconds(1));
-        look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(1));
+        compare(one(ALL_UP), other, Duration.ofSeconds(1));
+        compare(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(1));
 
         assertThat(told()).containsExactly("registry_skew", "registry_in_step");
         assertThat(events.getFirst().reason().orElseThrow()).contains("abc", "node2 has used version def");
@@ -148,14 +148,14 @@ class PeerDisagreementsTest {
     }
 
     private List<String> words(
-            List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, HealthCheckAssignment duties) {
+            List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, HealthCheckAssignment assignment) {
         return PeerDisagreements.NONE
-                .look(one(ALL_UP), backends, fleet(two(down)), duties, now)
+                .after(one(ALL_UP), backends, fleet(two(down)), assignment, now)
                 .next()
                 .open()
                 .values()
                 .stream()
-                .map(PeerDisagreements.Since::words)
+                .map(PeerDisagreements.Since::description)
                 .toList();
     }
 
@@ -172,32 +172,32 @@ class PeerDisagreementsTest {
         List<Backend> many = IntStream.range(0, 40)
                 .mapToObj(i -> TestBackends.peer("s" + i, "node99", 80))
                 .toList();
-        HealthCheckAssignment duties = HealthCheckAssignment.of(ONE, others, many, 3);
+        HealthCheckAssignment assignment = HealthCheckAssignment.of(ONE, others, many, 3);
         Backend observed = many.stream()
-                .filter(backend -> duties.observes(TWO, backend.id()))
+                .filter(backend -> assignment.observes(TWO, backend.id()))
                 .findFirst()
                 .orElseThrow();
         Backend other = many.stream()
-                .filter(backend -> !duties.observes(TWO, backend.id()))
+                .filter(backend -> !assignment.observes(TWO, backend.id()))
                 .findFirst()
                 .orElseThrow();
         Map<BackendId, BackendVerdict.Status> down =
                 Map.of(observed.id(), BackendVerdict.Status.DOWN, other.id(), BackendVerdict.Status.DOWN);
 
-        assertThat(words(many, down, duties)).containsExactly(observed.id().toString());
+        assertThat(words(many, down, assignment)).containsExactly(observed.id().toString());
     }
 
     @Test
     void aPeerThatDoesNotAnswerDiffersInNothingAndTheEndSaysHowLongItLasted() {
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(10));
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(10));
         now = now.plusSeconds(20);
         Peers silent = fleet(two(BOTH_DOWN));
         for (int i = 0; i < 3; i++) {
             silent = silent.failed(TWO, "no answer", now);
         }
         PeerDisagreements.Step step =
-                discord.look(one(ALL_UP), List.of(SITE, SHOP), silent, HealthCheckAssignment.ALL, now);
+                discord.after(one(ALL_UP), List.of(SITE, SHOP), silent, HealthCheckAssignment.ALL, now);
 
         assertThat(step.next().open()).isEmpty();
         assertThat(step.events()).singleElement().satisfies(event -> {
@@ -210,15 +210,15 @@ class PeerDisagreementsTest {
 
     @Test
     void whatWasNeverToldEndsWithoutAWord() {
-        look(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
-        look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(60));
+        compare(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
+        compare(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(60));
 
         assertThat(told()).isEmpty();
     }
 
     @Test
     void whatBothSeeDownIsNoDifference() {
-        look(one(BOTH_DOWN), two(BOTH_DOWN), Duration.ZERO);
+        compare(one(BOTH_DOWN), two(BOTH_DOWN), Duration.ZERO);
 
         assertThat(discord.open()).isEmpty();
     }

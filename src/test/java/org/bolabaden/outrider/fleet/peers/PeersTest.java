@@ -78,7 +78,7 @@ class PeersTest {
     }
 
     @Test
-    void anAnswerWithoutNewsChangesNothingButWhenItCame() {
+    void anUnchangedResponseChangesNothingButWhenItCame() {
         Peers up = both.answered(TWO, Optional.of(draining(TWO)), NOW);
         Peers later = up.answered(TWO, Optional.empty(), NOW.plusSeconds(2));
 
@@ -106,10 +106,9 @@ class PeersTest {
 
         Peers less = up.following(urls(THREE), Map.of(), false, NOW);
 
-        assertThat(less.members()).extracting(Peer::node).containsExactly(THREE);
+        assertThat(less.all()).extracting(Peer::node).containsExactly(THREE);
         assertThat(less.made().isEmpty()).isTrue();
-        assertThat(less.answered(TWO, Optional.of(draining(TWO)), NOW).members())
-                .hasSize(1);
+        assertThat(less.answered(TWO, Optional.of(draining(TWO)), NOW).all()).hasSize(1);
     }
 
     private static NodeReport seeing(NodeName node, Map<NodeName, Boolean> sees) {
@@ -155,8 +154,8 @@ class PeersTest {
 
     @Test
     void throughAStoreOneIsDownWhenItsKeyIsMissingTwiceAndDownIsLostWhenTheLivingAreTheMajority() {
-        Map<NodeName, StoredPeerState> bothHere =
-                Map.of(TWO, new StoredPeerState.News(draining(TWO)), THREE, new StoredPeerState.News(draining(THREE)));
+        Map<NodeName, StoredPeerState> bothHere = Map.of(
+                TWO, new StoredPeerState.Changed(draining(TWO)), THREE, new StoredPeerState.Changed(draining(THREE)));
         Map<NodeName, StoredPeerState> oneGone =
                 Map.of(TWO, new StoredPeerState.Same(), THREE, new StoredPeerState.Absent());
         Peers all = BY_STORE.heard(bothHere, NOW);
@@ -177,13 +176,11 @@ class PeersTest {
 
     @Test
     void whileTheStoreIsOutOfReachNobodyIsDownAndDrainsHold() {
-        Peers all = BY_STORE.heard(Map.of(TWO, new StoredPeerState.News(draining(TWO))), NOW);
+        Peers all = BY_STORE.heard(Map.of(TWO, new StoredPeerState.Changed(draining(TWO))), NOW);
 
-        Peers blind = all.blind("refused", NOW.plusSeconds(9));
+        Peers blind = all.unknown("refused", NOW.plusSeconds(9));
 
-        assertThat(blind.members())
-                .extracting(Peer::contact)
-                .containsExactly(Peer.Contact.UNKNOWN, Peer.Contact.UNKNOWN);
+        assertThat(blind.all()).extracting(Peer::contact).containsExactly(Peer.Contact.UNKNOWN, Peer.Contact.UNKNOWN);
         assertThat(blind.alive()).isEmpty();
         assertThat(blind.lost(new NodeName("node1"))).isEmpty();
         assertThat(blind.made().all()).hasSize(1);

@@ -24,12 +24,12 @@ class PollScheduleTest {
     }
 
     @Test
-    void whoeverToldNewsIsSoonAskedForMore() {
+    void whoeverReportedAChangeIsSoonAskedForMore() {
         assertThat(WAITING.pause(Outcome.SAME, Outcome.NEWS, AT_ONCE)).isEqualTo(PollSchedule.MIN);
     }
 
     @Test
-    void aPeerThatAnswersEarlyRightAfterItsNewsIsSoonAskedAgain() {
+    void aPeerThatAnswersEarlyRightAfterItsChangeIsSoonAskedAgain() {
         assertThat(WAITING.pause(Outcome.NEWS, Outcome.SAME, AT_ONCE)).isEqualTo(PollSchedule.MIN);
     }
 

@@ -32,7 +32,7 @@ class ProbeRequestCountExchangeTest {
     }
 
     @Test
-    void manyNoticesTakeSeveralShortHeaders() {
+    void manyCountsTakeSeveralShortHeaders() {
         for (int site = 0; site < 1_000; site++) {
             checker.madeAt(OWNER, new Checked(new ServiceName("site" + site + ".example.org"), true), 0.001);
         }

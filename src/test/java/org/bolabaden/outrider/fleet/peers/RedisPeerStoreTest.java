@@ -66,18 +66,18 @@ class RedisPeerStoreTest {
                 "outrider:");
     }
 
-    private RedisPeerStore carrier(
-            PeerStateStoreSettings.Redis settings, String node, Optional<Integer> port, Ears ears) {
-        RedisPeerStore carrier = new RedisPeerStore(
+    private RedisPeerStore store(
+            PeerStateStoreSettings.Redis settings, String node, Optional<Integer> port, RecordingStoreListener ears) {
+        RedisPeerStore store = new RedisPeerStore(
                 vertx,
                 settings,
                 INTERVAL,
                 new NodeName(node),
                 () -> port.map(number -> new Endpoint("localhost", number)),
                 ears);
-        open.add(carrier);
-        carrier.follow(Set.of(new NodeName("node1"), new NodeName("node2")));
-        return carrier;
+        open.add(store);
+        store.follow(Set.of(new NodeName("node1"), new NodeName("node2")));
+        return store;
     }
 
     @Test
@@ -85,23 +85,23 @@ class RedisPeerStoreTest {
         RedisSecurity security = RedisSecurity.none().withTls(directory);
         RedisProcess redis = redis(security);
         PeerStateStoreSettings.Redis settings =
-                settings("s3cret", security.tls().map(RedisSecurity.Tls::authority));
-        Ears first = new Ears();
-        Ears second = new Ears();
-        RedisPeerStore one = carrier(settings, "node1", Optional.of(redis.port()), first);
-        RedisPeerStore two = carrier(settings, "node2", Optional.of(redis.port()), second);
+                settings("s3cret", security.tls().map(RedisSecurity.Tls::ca));
+        RecordingStoreListener first = new RecordingStoreListener();
+        RecordingStoreListener second = new RecordingStoreListener();
+        RedisPeerStore one = store(settings, "node1", Optional.of(redis.port()), first);
+        RedisPeerStore two = store(settings, "node2", Optional.of(redis.port()), second);
 
         // Said again and again, as a sidecar does: a word holds for three intervals, and the first handshake may take
         // longer.
         await().atMost(SOON).untilAsserted(() -> {
-            one.publish(Ears.view("node1", "a"));
-            two.publish(Ears.view("node2", "b"));
+            one.publish(RecordingStoreListener.view("node1", "a"));
+            two.publish(RecordingStoreListener.view("node2", "b"));
             assertThat(List.of(second.registry("node1"), first.registry("node2")))
                     .as("%s %s", first.faults(), second.faults())
                     .containsExactly("a", "b");
         });
         await().atMost(SOON).until(() -> {
-            two.publish(Ears.view("node2", "c"));
+            two.publish(RecordingStoreListener.view("node2", "c"));
             return first.registry("node2").equals("c");
         });
         assertThat(first.faults())
@@ -112,33 +112,33 @@ class RedisPeerStoreTest {
     @Test
     void whoSaysNothingMoreIsAbsent() throws IOException {
         RedisProcess redis = redis(RedisSecurity.none());
-        Ears first = new Ears();
-        carrier(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), first);
-        RedisPeerStore two =
-                carrier(settings("s3cret", Optional.empty()), "node2", Optional.of(redis.port()), new Ears());
-        two.publish(Ears.view("node2", "b"));
+        RecordingStoreListener first = new RecordingStoreListener();
+        store(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), first);
+        RedisPeerStore two = store(
+                settings("s3cret", Optional.empty()), "node2", Optional.of(redis.port()), new RecordingStoreListener());
+        two.publish(RecordingStoreListener.view("node2", "b"));
         await().atMost(SOON).until(() -> first.registry("node2").equals("b") && !first.isAbsent("node2"));
 
         // node2 keeps polling the store but publishes nothing more, as if its checks had stalled.
         await().atMost(SOON).until(() -> first.isAbsent("node2"));
 
-        two.publish(Ears.view("node2", "b"));
+        two.publish(RecordingStoreListener.view("node2", "b"));
         await().atMost(SOON).until(() -> !first.isAbsent("node2"));
     }
 
     @Test
     void aStoreThatWasEmptiedIsFilledAgain() throws IOException {
         RedisProcess redis = redis(RedisSecurity.none());
-        Ears first = new Ears();
-        carrier(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), first);
-        RedisPeerStore two =
-                carrier(settings("s3cret", Optional.empty()), "node2", Optional.of(redis.port()), new Ears());
-        long again = vertx.setPeriodic(200, tick -> two.publish(Ears.view("node2", "b")));
+        RecordingStoreListener first = new RecordingStoreListener();
+        store(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), first);
+        RedisPeerStore two = store(
+                settings("s3cret", Optional.empty()), "node2", Optional.of(redis.port()), new RecordingStoreListener());
+        long again = vertx.setPeriodic(200, tick -> two.publish(RecordingStoreListener.view("node2", "b")));
         await().atMost(SOON).until(() -> first.registry("node2").equals("b"));
 
         redis.ask("FLUSHALL");
-        Ears late = new Ears();
-        carrier(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), late);
+        RecordingStoreListener late = new RecordingStoreListener();
+        store(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), late);
 
         await().atMost(SOON).until(() -> late.registry("node2").equals("b"));
         vertx.cancelTimer(again);
@@ -149,8 +149,8 @@ class RedisPeerStoreTest {
         RedisProcess redis = redis(RedisSecurity.none());
         redis.ask("SET", "outrider:node:node2", "tag");
         redis.ask("SET", "outrider:view:node2", "{\"node\":\"node3\"}");
-        Ears ears = new Ears();
-        carrier(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), ears);
+        RecordingStoreListener ears = new RecordingStoreListener();
+        store(settings("s3cret", Optional.empty()), "node1", Optional.of(redis.port()), ears);
 
         await().atMost(SOON).until(ears::reaches);
         redis.ask("SET", "outrider:view:node2", "[[[[");
@@ -165,8 +165,8 @@ class RedisPeerStoreTest {
     @Test
     void aWrongPasswordIsToldWithoutIt() throws IOException {
         RedisProcess redis = redis(RedisSecurity.none());
-        Ears ears = new Ears();
-        carrier(settings("wr0ng", Optional.empty()), "node1", Optional.of(redis.port()), ears);
+        RecordingStoreListener ears = new RecordingStoreListener();
+        store(settings("wr0ng", Optional.empty()), "node1", Optional.of(redis.port()), ears);
 
         await().atMost(SOON).until(() -> !ears.faults().isEmpty());
 
@@ -177,8 +177,8 @@ class RedisPeerStoreTest {
 
     @Test
     void withoutAPrimaryItSaysSoAndGoesOnWhenThereIsOne() throws IOException {
-        Ears ears = new Ears();
-        carrier(settings("s3cret", Optional.empty()), "node1", Optional.empty(), ears);
+        RecordingStoreListener ears = new RecordingStoreListener();
+        store(settings("s3cret", Optional.empty()), "node1", Optional.empty(), ears);
 
         await().atMost(SOON).until(() -> ears.faults().size() > 1);
 
@@ -186,11 +186,11 @@ class RedisPeerStoreTest {
     }
 
     @Test
-    void anAuthorityThatIsNotThereIsToldAtEachLook() throws IOException {
+    void aCaFileThatIsNotThereIsReportedInEachRound() throws IOException {
         RedisProcess redis = redis(RedisSecurity.none());
-        Ears ears = new Ears();
+        RecordingStoreListener ears = new RecordingStoreListener();
         Path missing = directory.resolve("missing.pem");
-        carrier(settings("s3cret", Optional.of(missing)), "node1", Optional.of(redis.port()), ears);
+        store(settings("s3cret", Optional.of(missing)), "node1", Optional.of(redis.port()), ears);
 
         await().atMost(SOON).until(() -> ears.faults().size() > 1);
 
@@ -199,8 +199,8 @@ class RedisPeerStoreTest {
 
     @Test
     void whereNobodyCanSayWhoThePrimaryIsItIsAskedAgain() throws IOException {
-        Ears ears = new Ears();
-        RedisPeerStore carrier = new RedisPeerStore(
+        RecordingStoreListener ears = new RecordingStoreListener();
+        RedisPeerStore store = new RedisPeerStore(
                 vertx,
                 settings("s3cret", Optional.empty()),
                 INTERVAL,
@@ -209,7 +209,7 @@ class RedisPeerStoreTest {
                     throw new IllegalStateException("not now");
                 },
                 ears);
-        open.add(carrier);
+        open.add(store);
 
         await().atMost(SOON).until(() -> ears.faults().size() > 1);
 
@@ -226,7 +226,7 @@ class RedisPeerStoreTest {
     }
 
     @Test
-    void inAClusterTheKeysOfATagAreFoundFromAnyMemberAndAMissingTagIsTold() throws Exception {
+    void inAClusterTheKeysOfATagAreFoundFromAnyNodeAndAMissingTagIsTold() throws Exception {
         List<Integer> buses = List.of(FreePorts.next(), FreePorts.next());
         List<RedisProcess> members = buses.stream()
                 .map(bus -> RedisProcess.start(
@@ -242,25 +242,25 @@ class RedisPeerStoreTest {
         await().atMost(SOON)
                 .until(() -> members.stream()
                         .allMatch(one -> one.ask("CLUSTER", "INFO").toString().contains("cluster_state:ok")));
-        Ears first = new Ears();
-        Ears second = new Ears();
-        Ears untagged = new Ears();
+        RecordingStoreListener first = new RecordingStoreListener();
+        RecordingStoreListener second = new RecordingStoreListener();
+        RecordingStoreListener untagged = new RecordingStoreListener();
 
-        RedisPeerStore one = carrier(
+        RedisPeerStore one = store(
                 written("prefix: \"{outrider}:\""),
                 "node1",
                 Optional.of(members.get(0).port()),
                 first);
-        RedisPeerStore two = carrier(
+        RedisPeerStore two = store(
                 written("prefix: \"{outrider}:\""),
                 "node2",
                 Optional.of(members.get(1).port()),
                 second);
-        carrier(written(""), "node3", Optional.of(members.get(0).port()), untagged);
+        store(written(""), "node3", Optional.of(members.get(0).port()), untagged);
 
         await().atMost(SOON).until(() -> {
-            one.publish(Ears.view("node1", "a"));
-            two.publish(Ears.view("node2", "b"));
+            one.publish(RecordingStoreListener.view("node1", "a"));
+            two.publish(RecordingStoreListener.view("node2", "b"));
             return second.registry("node1").equals("a")
                     && first.registry("node2").equals("b");
         });

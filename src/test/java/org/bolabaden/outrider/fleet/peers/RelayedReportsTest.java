@@ -49,7 +49,7 @@ class RelayedReportsTest {
     void aNodeThatIsHeardByWayOfAnotherIsAliveAndItsReportCounts() {
         assertThat(relayed.alive()).contains(THREE);
         assertThat(three(relayed).heardOnlyBy()).contains(TWO);
-        assertThat(three(relayed).view().map(NodeReport::registry)).contains("b");
+        assertThat(three(relayed).lastReport().map(NodeReport::registry)).contains("b");
     }
 
     @Test
@@ -59,8 +59,8 @@ class RelayedReportsTest {
     }
 
     @Test
-    void aWrongAnswerIsNoMissingLinkAndNoOtherPeerCoversItUp() {
-        Peers wrong = relayed.mistaken(THREE, "it is the sidecar of node4", NOW);
+    void aWrongResponseIsNoMissingLinkAndNoOtherPeerCoversItUp() {
+        Peers wrong = relayed.answeredWrongly(THREE, "it is the sidecar of node4", NOW);
 
         assertThat(wrong.relays()).isEmpty();
         assertThat(three(wrong.relayed(THREE, TWO, Optional.empty(), NOW)).contact())
@@ -68,11 +68,11 @@ class RelayedReportsTest {
     }
 
     @Test
-    void aReportThatComesByTheOtherPeerAfterTheNodesOwnAnswerIsDropped() {
+    void aReportThatComesByTheOtherPeerAfterTheNodesOwnResponseIsDropped() {
         Peers mended = relayed.answered(THREE, report(THREE, "c", Map.of()), NOW)
                 .relayed(THREE, TWO, report(THREE, "b", Map.of()), NOW);
 
-        assertThat(three(mended).view().map(NodeReport::registry)).contains("c");
+        assertThat(three(mended).lastReport().map(NodeReport::registry)).contains("c");
         assertThat(three(mended).heardOnlyBy()).isEmpty();
         assertThat(mended.relays()).isEmpty();
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -34,7 +34,7 @@ class BindablePortsTest {
     @Test
     void aProgramThatStartsAfterOutriderKeepsItsPort() {
         PublishedPortService db = new PublishedPortService(RegistrySection.TCP, "db", port, 15432, Optional.empty());
-        SavedContainersFile saved = new SavedContainersFile(Map.of(Offers.OTHER, List.of(db)), Set.of());
+        SavedContainersFile saved = new SavedContainersFile(Map.of(TestRoutes.OTHER, List.of(db)), Set.of());
 
         assertThat(free(new BindablePorts(saved), false)).isEmpty();
     }
@@ -46,14 +46,14 @@ class BindablePortsTest {
         assertThat(free(ports, false)).containsExactly(port);
     }
 
-    private void listenForAMoment(boolean rendered) throws IOException {
+    private void listenForAMoment(boolean inOutput) throws IOException {
         try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(free(ports, rendered)).isEmpty();
+            assertThat(free(ports, inOutput)).isEmpty();
             assertThat(free(ports, false)).isEmpty();
         }
     }
 
-    private Set<Integer> free(BindablePorts known, boolean rendered) {
-        return known.free(Set.of(port), Set.of(), new TcpBindAddresses(List.of("127.0.0.1")), _ -> rendered);
+    private Set<Integer> free(BindablePorts known, boolean inOutput) {
+        return known.free(Set.of(port), Set.of(), new TcpBindAddresses(List.of("127.0.0.1")), _ -> inOutput);
     }
 }

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
@@ -131,9 +131,9 @@ final class DecidingNode {
         ObjectNode ages = JsonNodeFactory.instance.objectNode();
         HostOwnershipTimestampReportJson.write(report.ages(), ages);
         heard.put(
-                name.equals(Offers.HERE) ? Offers.OTHER : Offers.HERE,
+                name.equals(TestRoutes.HERE) ? TestRoutes.OTHER : TestRoutes.HERE,
                 new LocalRoutingReport(
-                        report.offers(),
+                        report.routes(),
                         report.containers(),
                         HostOwnershipTimestampReportJson.read(ages),
                         GoneReportJson.of(report.gone()).toReport(),
@@ -157,22 +157,22 @@ final class DecidingNode {
                 files,
                 new FleetRoutingInput.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
                 new LatestPeerReports(
-                                part(LocalRoutingReport::offers),
+                                part(LocalRoutingReport::routes),
                                 part(LocalRoutingReport::containers),
                                 part(LocalRoutingReport::ages),
                                 part(LocalRoutingReport::gone),
                                 dead.keySet())
                         .with(new PeerHolderReports(
-                                part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
+                                part(reported -> Optional.of(reported.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),
-                new FleetRoutingInput.LinkFacts(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, dead),
+                new FleetRoutingInput.Connectivity(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, dead),
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);
-        RoutingDecision decided = FleetRoutingCalculator.decide(input, previous);
-        previous = decided.previous();
-        return decided;
+        RoutingDecision decision = FleetRoutingCalculator.decide(input, previous);
+        previous = decision.previous();
+        return decision;
     }
 
     private <T> Map<NodeName, T> part(Function<LocalRoutingReport, T> of) {

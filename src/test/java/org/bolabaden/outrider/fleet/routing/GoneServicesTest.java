@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
@@ -81,7 +81,7 @@ class GoneServicesTest {
      *
      * @param state Docker's State and Status, with a slash between them
      */
-    private record Listed(String name, String labels, String state, boolean guarded) {
+    private record Listed(String name, String labels, String state, boolean restricted) {
 
         String json() {
             String[] words = state.split("/", 2);
@@ -102,7 +102,7 @@ class GoneServicesTest {
             }
             return Stream.of(
                     "{name: %s@docker, rule: '%s', entryPoints: [websecure], service: app, tls: {}, middlewares: [%s]}"
-                            .formatted(name, labels.split("'", -1)[3], guarded ? "staff@docker" : ""));
+                            .formatted(name, labels.split("'", -1)[3], restricted ? "staff@docker" : ""));
         }
     }
 
@@ -263,7 +263,7 @@ class GoneServicesTest {
         new RoutingStateStore(Files.createDirectory(state.resolve("restored-from")), _ -> {})
                 .save(owner.last.discovered().orElseThrow().saved());
 
-        assertWantedAfterARestore(label, state);
+        assertExpectedAfterARestore(label, state);
     }
 
     @ParameterizedTest
@@ -278,12 +278,12 @@ class GoneServicesTest {
         new RoutingStateStore(Files.createDirectory(state.resolve("restored-by")), _ -> {})
                 .save(other.last.discovered().orElseThrow().saved());
 
-        assertWantedAfterARestore(label, state);
+        assertExpectedAfterARestore(label, state);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aSiteThatWasForgottenBeforeTheRestoreIsNotWanted(Label label) throws Exception {
+    void aSiteThatWasForgottenBeforeTheRestoreIsNotExpected(Label label) throws Exception {
         runsAndEnds(label, STOPPED);
         seconds(3);
         other.node.forgets(label.service, now);
@@ -294,16 +294,17 @@ class GoneServicesTest {
         Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
         var restored = owner.last.running().settings().node();
 
-        ServicesExpectedAfterRestore.keepWanted(restored, state, _ -> {}, now);
+        ServicesExpectedAfterRestore.keepExpected(restored, state, _ -> {}, now);
 
         assertThat(new RoutingStateStore(state, _ -> {}).last().gone().of(restored))
                 .isEmpty();
     }
 
-    private void assertWantedAfterARestore(Label label, Path state) throws Exception {
+    private void assertExpectedAfterARestore(Label label, Path state) throws Exception {
         Files.writeString(state.resolve("restored.json"), "{\"pending\": true}");
 
-        ServicesExpectedAfterRestore.keepWanted(owner.last.running().settings().node(), state, _ -> {}, now);
+        ServicesExpectedAfterRestore.keepExpected(
+                owner.last.running().settings().node(), state, _ -> {}, now);
         owner.last = owner.node
                 .restarted(new RoutingStateStore(state, _ -> {}).last(), now)
                 .unread()
@@ -395,9 +396,9 @@ class GoneServicesTest {
     @Test
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
-        NodeRoute stopped = Offers.route("shop.example.org").gone(now);
+        NodeRoute stopped = TestRoutes.route("shop.example.org").gone(now);
         other.node.hears(new LocalRoutingReport(
-                Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
+                Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 
@@ -551,7 +552,7 @@ class GoneServicesTest {
     }
 
     @Test
-    void aStoppedOwnerKeepsItsGuardedNameFromAnOpenRivalAndRemovalDoesNotShortenThat() throws Exception {
+    void aStoppedOwnerKeepsItsProtectedNameFromAnOpenRivalAndRemovalDoesNotShortenThat() throws Exception {
         Listed blog = site("blog", "Host(`blog.example.org`)", RUNS);
         owner.has(blog, new Listed("shop", Label.HTTP_ROUTER.text, RUNS, true));
         seconds(3);

@@ -1,15 +1,15 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
@@ -25,7 +25,7 @@ class InheritedAgeTest {
     @TempDir
     Path directory;
 
-    private static TraefikConfig guarded(String router) {
+    private static TraefikConfig restricted(String router) {
         return Configs.api(
                 "[{name: websecure, address: ':443'}]",
                 "[{name: %s@docker, rule: '%s', entryPoints: [websecure], service: app, tls: {}, middlewares: [login@docker]}]"
@@ -37,16 +37,16 @@ class InheritedAgeTest {
     @Test
     void theReplacementOfTheOwnerKeepsTheNameWhenTheOwnerIsForgotten() throws Exception {
         NodeRoute rival =
-                Offers.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
+                TestRoutes.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
-        node1.reads(guarded("shop")).decides(NOW);
+        node1.reads(restricted("shop")).decides(NOW);
         node1.hears(new LocalRoutingReport(
-                Optional.of(Offers.at("10.8.0.2", rival)), List.of(), HostOwnershipTimestampReport.NONE));
+                Optional.of(TestRoutes.at("10.8.0.2", rival)), List.of(), HostOwnershipTimestampReport.NONE));
 
         for (int minute = 2; minute < 20; minute++) {
-            RoutingDecision decided = node1.reads(guarded("store")).decides(NOW.plusSeconds(60L * minute));
+            RoutingDecision decision = node1.reads(restricted("store")).decides(NOW.plusSeconds(60L * minute));
 
-            assertThat(decided.running().registry().backends())
+            assertThat(decision.running().registry().backends())
                     .as("after %d minutes", minute)
                     .extracting(Backend::node)
                     .containsOnly(HERE);

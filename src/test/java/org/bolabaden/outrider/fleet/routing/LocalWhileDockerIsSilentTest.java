@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,29 +29,29 @@ class LocalWhileDockerIsSilentTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theContainerStaysAtHomeUntilDockerSaysOtherwise(boolean savedByAnEarlierRelease, @TempDir Path directory)
+    void theContainerStaysLocalOnlyUntilDockerSaysOtherwise(boolean savedByAnEarlierRelease, @TempDir Path directory)
             throws Exception {
-        DecidingNode node = new DecidingNode(Offers.HERE, directory, Offers.NOW);
+        DecidingNode node = new DecidingNode(TestRoutes.HERE, directory, TestRoutes.NOW);
         RoutingDecision first =
-                node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
+                node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(TestRoutes.NOW);
         new RoutingStateStore(directory, _ -> {})
                 .save(first.discovered().orElseThrow().saved());
         if (savedByAnEarlierRelease) {
             Files.delete(directory.resolve("labels.json"));
         }
-        Instant later = Offers.NOW.plusSeconds(86_400);
+        Instant later = TestRoutes.NOW.plusSeconds(86_400);
 
-        node.restarted(new RoutingStateStore(directory, _ -> {}).last(), Offers.NOW)
+        node.restarted(new RoutingStateStore(directory, _ -> {}).last(), TestRoutes.NOW)
                 .unread()
                 .reads(TRAEFIK);
 
-        assertThat(shared(node.decides(Offers.NOW))).containsExactly("wiki.example.org");
+        assertThat(shared(node.decides(TestRoutes.NOW))).containsExactly("wiki.example.org");
         assertThat(shared(node.decides(later))).containsExactly("wiki.example.org");
         assertThat(shared(node.lists(PRINTER.formatted(true)).decides(later))).contains("printer.example.org");
     }
 
-    private static Stream<String> shared(RoutingDecision decided) {
-        return decided.report().offers().orElseThrow().routes().stream()
+    private static Stream<String> shared(RoutingDecision decision) {
+        return decision.report().routes().orElseThrow().routes().stream()
                 .map(one -> one.host().text());
     }
 }

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -51,16 +51,17 @@ class LostStateTest {
                 .runs(SITE);
     }
 
-    private static LocalRoutingReport ledger(Instant since, HostOwnershipTimestampReport ages) {
+    private static LocalRoutingReport holderReport(Instant since, HostOwnershipTimestampReport ages) {
         return new LocalRoutingReport(
-                Optional.of(Offers.at("10.8.0.1", Offers.inTurn(Offers.route("ledger.example.org"), since))),
+                Optional.of(
+                        TestRoutes.at("10.8.0.1", TestRoutes.inTurn(TestRoutes.route("ledger.example.org"), since))),
                 List.of(),
                 ages);
     }
 
-    private static Optional<Instant> ledgerSince(RoutingDecision decided) {
+    private static Optional<Instant> rankedSince(RoutingDecision decision) {
         return Optional.ofNullable(
-                        decided.discovered().orElseThrow().saved().routes().get(HERE))
+                        decision.discovered().orElseThrow().saved().routes().get(HERE))
                 .map(routes -> routes.routes().getFirst().since());
     }
 
@@ -71,21 +72,21 @@ class LostStateTest {
 
     @ParameterizedTest
     @CsvSource({"9, true", "11, false"})
-    void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstAnswerHasNoOffers(int minutesDead, boolean keepsItsAge) {
-        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE))
+    void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstResponseHasNoRoutes(int minutesDead, boolean keepsItsAge) {
+        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE))
                 .knowsDead(Map.of(HERE, NOW.minusSeconds(60L * minutesDead)))
                 .decides(NOW);
         node2.hears(NOTHING_YET).knowsDead(Map.of()).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(NOW, JUST_BEGUN)).decides(NOW)))
+        assertThat(rankedSince(node2.hears(holderReport(NOW, JUST_BEGUN)).decides(NOW)))
                 .contains(keepsItsAge ? YESTERDAY : NOW);
     }
 
     @Test
     void aNodeThatHasKeptItsStateIsBelieved() {
-        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
+        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(NOW, HostOwnershipTimestampReport.NONE))
+        assertThat(rankedSince(node2.hears(holderReport(NOW, HostOwnershipTimestampReport.NONE))
                         .decides(NOW)))
                 .contains(NOW);
     }
@@ -93,39 +94,39 @@ class LostStateTest {
     @Test
     void aContainerThatComesMuchLaterIsNew() {
         Instant later = NOW.plusSeconds(3_600);
-        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
+        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(later, HostOwnershipTimestampReport.NONE))
+        assertThat(rankedSince(node2.hears(holderReport(later, HostOwnershipTimestampReport.NONE))
                         .decides(later)))
                 .contains(later);
     }
 
     @Test
-    void theOffersOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
-        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
+    void theRoutesOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
+        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
-        assertThat(ledgerSince(node2.decides(NOW.plusSeconds(599)))).isPresent();
-        assertThat(ledgerSince(node2.decides(NOW.plusSeconds(600)))).isEmpty();
+        assertThat(rankedSince(node2.decides(NOW.plusSeconds(599)))).isPresent();
+        assertThat(rankedSince(node2.decides(NOW.plusSeconds(600)))).isEmpty();
     }
 
     @Test
-    void theseTenMinutesBeginAnewWhenItHasToldOffers() {
-        node2.hears(ledger(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
+    void theseTenMinutesBeginAnewWhenItHasToldRoutes() {
+        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
-        node2.hears(ledger(YESTERDAY, JUST_BEGUN)).decides(NOW.plusSeconds(300));
+        node2.hears(holderReport(YESTERDAY, JUST_BEGUN)).decides(NOW.plusSeconds(300));
 
-        assertThat(ledgerSince(node2.hears(NOTHING_YET).decides(NOW.plusSeconds(700))))
+        assertThat(rankedSince(node2.hears(NOTHING_YET).decides(NOW.plusSeconds(700))))
                 .isPresent();
     }
 
     @Test
-    void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
-        NodeRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
-        NodeRoute stopped = guarded.since(YESTERDAY).gone(NOW);
+    void aStoppedOwnerWithAnAccessControlStillCompetesByItsAge() {
+        NodeRoute restricted = TestRoutes.allowing(TestRoutes.route("ledger.example.org"), "10.0.0.0/8");
+        NodeRoute stopped = restricted.since(YESTERDAY).gone(NOW);
         LocalRoutingReport node1 = new LocalRoutingReport(
-                Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
+                Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
                 .extracting(HostNameOwnershipTimestamp::since)
@@ -135,27 +136,27 @@ class LostStateTest {
     @Test
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
-        HostOwnershipTimestampReport told = new HostOwnershipTimestampReport(
+        HostOwnershipTimestampReport reported = new HostOwnershipTimestampReport(
                 Optional.empty(),
                 List.of(new HostNameOwnershipTimestamp(HERE, db("shop", NOW).key(), YESTERDAY)));
 
-        RoutingDecision decided = node1.restarted(node1.decides(NOW), NOW)
+        RoutingDecision decision = node1.restarted(node1.decides(NOW), NOW)
                 .besideEarlierRelease()
-                .hears(new LocalRoutingReport(Optional.empty(), List.of(), told))
+                .hears(new LocalRoutingReport(Optional.empty(), List.of(), reported))
                 .decides(NOW);
 
-        assertThat(decided.report().containers()).containsExactly(db("shop", NOW));
+        assertThat(decision.report().containers()).containsExactly(db("shop", NOW));
     }
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        HostOwnershipTimestampReport told = new HostOwnershipTimestampReport(
+        HostOwnershipTimestampReport reported = new HostOwnershipTimestampReport(
                 Optional.empty(), List.of(new HostNameOwnershipTimestamp(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 
         assertThat(node1.decides(NOW).report().ages()).isEqualTo(JUST_BEGUN);
-        assertThat(node1.hears(new LocalRoutingReport(Optional.empty(), List.of(), told))
+        assertThat(node1.hears(new LocalRoutingReport(Optional.empty(), List.of(), reported))
                         .decides(NOW)
                         .report()
                         .containers())

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ class RanksTest {
         /** Returns the time in its report, by which the nodes of every release order the rivals. */
         Instant told() {
             return FleetRouteClaims.of(
-                            name, last.report().offers(), last.report().containers())
+                            name, last.report().routes(), last.report().containers())
                     .all()
                     .getFirst()
                     .since();
@@ -217,14 +217,14 @@ class RanksTest {
     }
 
     @Test
-    void aRouteThatIsNoLongerSharedLeavesTheOffersAndTheLineAtOnce() throws Exception {
+    void aRouteThatIsNoLongerSharedLeavesTheRoutesAndTheLineAtOnce() throws Exception {
         holderRuns(Label.HTTP_ROUTER);
         rivalStarts();
 
         holder.node.reconfigured(WATCHER, NODES + "discovery: {names: [other.example.org]}", now);
         holder.decide();
 
-        assertThat(holder.last.report().offers().orElseThrow().routes()).isEmpty();
+        assertThat(holder.last.report().routes().orElseThrow().routes()).isEmpty();
         assertThat(holder.last.report().holders().ranks())
                 .filteredOn(ClaimRank::ended)
                 .extracting(rank -> rank.claim().node())

@@ -1,16 +1,16 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -25,8 +25,8 @@ class RequestedNamesTest {
     @TempDir
     Path directory;
 
-    private static List<String> rows(RoutingDecision decided) {
-        return decided.planned().names().rows().stream()
+    private static List<String> rows(RoutingDecision decision) {
+        return decision.planned().names().rows().stream()
                 .map(row -> row.host() + ":" + row.port() + " " + row.description()
                         + row.refusal().map(why -> ": " + why).orElse(""))
                 .toList();
@@ -80,7 +80,7 @@ class RequestedNamesTest {
         PublishedPortService older = new PublishedPortService(
                 RegistrySection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of("shop"), Instant.EPOCH);
         LocalRoutingReport node1 = new LocalRoutingReport(
-                Optional.of(Offers.at("10.8.0.1", Offers.route("shop.example.org"))),
+                Optional.of(TestRoutes.at("10.8.0.1", TestRoutes.route("shop.example.org"))),
                 List.of(older),
                 HostOwnershipTimestampReport.NONE);
 

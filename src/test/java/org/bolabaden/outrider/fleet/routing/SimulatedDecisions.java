@@ -33,25 +33,25 @@ public final class SimulatedDecisions {
     }
 
     /** Returns the containers that a node publishes after one more list of Docker's. */
-    public static List<PublishedPortService> offered(
+    public static List<PublishedPortService> shared(
             List<PublishedPortService> last, LocalPublishedServices listed, Instant now) {
         return LocalRouteClaims.containersAfter(
-                last, listed.offers(), new StoppedContainerClaimRetention(Set.of(), now));
+                last, listed.published(), new StoppedContainerClaimRetention(Set.of(), now));
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */
-    public static DiscoveredServicesMergeResult shared(RoutingDecision decided) {
-        return decided.discovered().orElseThrow().state().shared();
+    public static DiscoveredServicesMergeResult shared(RoutingDecision decision) {
+        return decision.discovered().orElseThrow().state().shared();
     }
 
     /** Returns the causes that the decision adds to the overview. */
-    public static List<Cause> findings(RoutingDecision decided, Instant now) {
-        return decided.discovered().orElseThrow().causes(now);
+    public static List<Cause> causes(RoutingDecision decision, Instant now) {
+        return decision.discovered().orElseThrow().causes(now);
     }
 
     /** Returns what the node holds against the labels of its own containers. */
-    public static List<SiteRequestPathFault> labelFaults(RoutingDecision decided) {
-        return decided.discovered().orElseThrow().labelFaults();
+    public static List<SiteRequestPathFault> labelFaults(RoutingDecision decision) {
+        return decision.discovered().orElseThrow().labelFaults();
     }
 
     /** Returns what a node has before its first decision. */

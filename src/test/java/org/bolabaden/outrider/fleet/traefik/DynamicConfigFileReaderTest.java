@@ -81,8 +81,8 @@ class DynamicConfigFileReaderTest {
                                 List.of("zip@file", "auth@docker"),
                                 true,
                                 0));
-        assertThat(found.guards(List.of("auth@file"))).isTrue();
-        assertThat(found.guards(List.of("zip@file"))).isFalse();
+        assertThat(found.protects(List.of("auth@file"))).isTrue();
+        assertThat(found.protects(List.of("zip@file"))).isFalse();
     }
 
     @Test
@@ -97,7 +97,7 @@ class DynamicConfigFileReaderTest {
         UserDefinedRouter made = read().routers().getFirst();
 
         assertThat(made.rule().reach("b.example.org")).isNotEqualTo(RuleHostCoverage.NOTHING);
-        assertThat(read().guards(made.middlewares())).isTrue();
+        assertThat(read().protects(made.middlewares())).isTrue();
         assertThat(read(Optional.of(TraefikConfig.EMPTY)).routers())
                 .as("once Traefik itself tells")
                 .isEmpty();

@@ -101,7 +101,7 @@ public final class HostileTraefik {
     }
 
     private static Reading judged(CandidateOutput candidate) {
-        List<String> problems = new DynamicConfigurationCheck().problems(List.of(candidate));
-        return problems.isEmpty() ? Reading.taken() : Reading.refused(problems);
+        List<String> errors = new DynamicConfigurationCheck().errors(List.of(candidate));
+        return errors.isEmpty() ? Reading.taken() : Reading.refused(errors);
     }
 }

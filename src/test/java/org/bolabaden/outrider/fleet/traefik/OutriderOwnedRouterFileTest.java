@@ -64,14 +64,14 @@ class OutriderOwnedRouterFileTest {
 
     @Test
     void aTextThatTraefikWouldRefuseLeavesTheFileAsItWas(@TempDir Path directory) throws IOException {
-        Path rendered = directory.resolve("outrider.yaml");
+        Path output = directory.resolve("outrider.yaml");
         String good = file("noop@internal", "web");
-        StartedFiles.WRITER.keep(List.of(rendered), new Printed(OutriderOwnedRouterFile.HOP, good));
+        StartedFiles.WRITER.keep(List.of(output), new Printed(OutriderOwnedRouterFile.HOP, good));
 
         assertThatIOException()
                 .isThrownBy(() -> StartedFiles.WRITER.keep(
-                        List.of(rendered), new Printed(OutriderOwnedRouterFile.HOP, file(":missing", "web"))))
+                        List.of(output), new Printed(OutriderOwnedRouterFile.HOP, file(":missing", "web"))))
                 .withMessageContainingAll("outrider-hop.yaml:", ":missing");
-        assertThat(OutriderOwnedRouterFile.HOP.beside(rendered)).hasContent(good);
+        assertThat(OutriderOwnedRouterFile.HOP.beside(output)).hasContent(good);
     }
 }

@@ -31,10 +31,10 @@ class PassthroughRoutersTest {
         }
     }
 
-    private static void load(TraefikProcess traefik, TraefikApi api, long mark, Optional<Endpoint> owner) {
+    private static void load(TraefikProcess traefik, TraefikApi api, long version, Optional<Endpoint> owner) {
         PassthroughRouters.Tcp router = new PassthroughRouters.Tcp("store", "HostSNI(`store.test`)", 1, "web", owner);
-        PassthroughRouters routers = new PassthroughRouters(List.of(router), List.of(), Map.of(), mark, false);
+        PassthroughRouters routers = new PassthroughRouters(List.of(router), List.of(), Map.of(), version, false);
         traefik.write(routers.file().fileName(), routers.text());
-        await().until(() -> PassthroughRouters.mark(api), OptionalLong.of(mark)::equals);
+        await().until(() -> PassthroughRouters.loadedVersion(api), OptionalLong.of(version)::equals);
     }
 }

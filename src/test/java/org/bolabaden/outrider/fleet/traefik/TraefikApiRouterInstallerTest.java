@@ -41,7 +41,7 @@ class TraefikApiRouterInstallerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final InetAddress SECOND_ADDRESS = InetAddress.ofLiteral("127.0.0.2");
-    private static final String GUARDS = """
+    private static final String ACCESS_CONTROLS = """
             http:
               routers: {app: {rule: Host(`app.example.org`), service: noop@internal, middlewares: [listed]}}
               middlewares:
@@ -49,7 +49,7 @@ class TraefikApiRouterInstallerTest {
                 zip: {compress: {}}
                 guard: {%s}
             """;
-    private static final String LOGIN = GUARDS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
+    private static final String LOGIN = ACCESS_CONTROLS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
 
     private TraefikApiRouterClient own =
             new TraefikApiRouterClient(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
@@ -196,7 +196,7 @@ class TraefikApiRouterInstallerTest {
     void anAddressListAtTheEntryPointIsPassedFromAnAddressThatItLetsIn() throws IOException {
         try (TraefikProcess traefik = traefik()
                 .options("websecure", "http: {middlewares: [guard@file]}")
-                .file("own.yaml", GUARDS.formatted("ipAllowList: {sourceRange: [127.0.0.2]}"))
+                .file("own.yaml", ACCESS_CONTROLS.formatted("ipAllowList: {sourceRange: [127.0.0.2]}"))
                 .start()) {
             assertThat(awaitApi(traefik, "websecure").list("http/routers")).isNotEmpty();
         }
@@ -280,16 +280,15 @@ class TraefikApiRouterInstallerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r--r--", "rw-r-----"})
-    void theFileIsAsReadableAsTheRenderedOneFromTheFirstWriteOn(String mode, @TempDir Path elsewhere)
-            throws IOException {
-        Path rendered = Files.writeString(elsewhere.resolve("outrider.yaml"), "");
-        Files.setPosixFilePermissions(rendered, PosixFilePermissions.fromString(mode));
+    void theFileIsAsReadableAsTheOutputFromTheFirstWriteOn(String mode, @TempDir Path elsewhere) throws IOException {
+        Path output = Files.writeString(elsewhere.resolve("outrider.yaml"), "");
+        Files.setPosixFilePermissions(output, PosixFilePermissions.fromString(mode));
 
         new TraefikApiRouterInstaller(
                         ApiRouterCredentials.random(),
                         new ApiEntryPointSelector(TraefikApiRouterInstaller.TIMEOUT),
                         StartedFiles.WRITER)
-                .keep(rendered, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
+                .keep(output, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
 
         assertThat(mode(elsewhere)).isEqualTo(mode);
     }

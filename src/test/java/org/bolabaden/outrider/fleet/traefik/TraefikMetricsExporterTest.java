@@ -47,7 +47,7 @@ class TraefikMetricsExporterTest {
     }
 
     private List<String> read() {
-        metrics.look();
+        metrics.poll();
         return scraped();
     }
 
@@ -115,7 +115,9 @@ class TraefikMetricsExporterTest {
             url.set(Optional.of(URI.create("http://127.0.0.1:" + page.port() + "/metrics")));
             List<Duration> pauses = new ArrayList<>();
 
-            for (Duration pause = metrics.turn(); events.isEmpty() && pauses.size() < 100; pause = metrics.turn()) {
+            for (Duration pause = metrics.iterate();
+                    events.isEmpty() && pauses.size() < 100;
+                    pause = metrics.iterate()) {
                 pauses.add(pause);
             }
 

@@ -66,7 +66,7 @@ class TraefikPollerTest {
                     () -> configuration,
                     RouterWriter.NONE,
                     planner::take,
-                    (config, version, edge, now, challenge) -> discovered.add(config),
+                    (config, version, edge, configured, challenge) -> discovered.add(config),
                     new TraefikProbeRateLimiter(System::nanoTime),
                     event -> {})) {
                 poller.start();

@@ -26,10 +26,10 @@ class TraefikServiceCountersTest {
     }
 
     private static List<Sample> relevant(String text) {
-        return page(wanted(text, TraefikServiceCounters.RELEVANT, 100));
+        return page(desired(text, TraefikServiceCounters.RELEVANT, 100));
     }
 
-    private static String wanted(String page, Set<String> names, int piece) {
+    private static String desired(String page, Set<String> names, int piece) {
         byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream kept = new ByteArrayOutputStream();
         try (MetricLineFilter lines = new MetricLineFilter(names, kept)) {
@@ -46,7 +46,7 @@ class TraefikServiceCountersTest {
     void theWantedLinesAreFoundHoweverThePageIsCutIntoPieces() {
         String wide = "sum{a=\"" + "ä".repeat(300) + "\"} 1\n";
         for (int piece = 1; piece < 700; piece++) {
-            assertThat(wanted("# sum\n" + wide + "su\n\nother 2\nsum 3", Set.of("sum"), piece))
+            assertThat(desired("# sum\n" + wide + "su\n\nother 2\nsum 3", Set.of("sum"), piece))
                     .isEqualTo(wide + "sum 3");
         }
     }

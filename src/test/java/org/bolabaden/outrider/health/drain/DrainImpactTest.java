@@ -31,7 +31,7 @@ class DrainImpactTest {
 
     private static DrainImpact loss(DrainTarget target, Drains drains, Registry registry, BackendId... up) {
         Set<BackendId> alive = Set.of(up);
-        return DrainImpact.of(target, drains, new DrainImpact.World(registry, alive::contains, Set.of(PRIMARY.id())));
+        return DrainImpact.of(target, drains, new DrainImpact.Input(registry, alive::contains, Set.of(PRIMARY.id())));
     }
 
     private static Drains drained(DrainTarget target) {

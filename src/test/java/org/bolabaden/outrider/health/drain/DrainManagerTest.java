@@ -38,43 +38,43 @@ class DrainManagerTest {
     private final List<Event> events = new ArrayList<>();
     private Instant now = Instant.parse("2026-11-28T10:00:00Z");
 
-    private DrainManager stage() {
-        return stage(Peers.NONE);
+    private DrainManager manager() {
+        return manager(Peers.NONE);
     }
 
-    private DrainManager stage(PeerDrainSupplier elsewhere) {
+    private DrainManager manager(PeerDrainSupplier elsewhere) {
         return new DrainManager(state, HERE, () -> elsewhere, events::add, () -> now);
     }
 
-    private static DrainImpact.World bothUp() {
-        return new DrainImpact.World(TestBackends.registry(TestBackends.service(ONE, TWO)), id -> true, Set.of());
+    private static DrainImpact.Input bothUp() {
+        return new DrainImpact.Input(TestBackends.registry(TestBackends.service(ONE, TWO)), id -> true, Set.of());
     }
 
-    private static DrainImpact.World oneUp() {
-        return new DrainImpact.World(TestBackends.registry(TestBackends.service(ONE, TWO)), ONE.id()::equals, Set.of());
+    private static DrainImpact.Input oneUp() {
+        return new DrainImpact.Input(TestBackends.registry(TestBackends.service(ONE, TWO)), ONE.id()::equals, Set.of());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {40, -40})
     void aDrainLastsAsLongAsAskedThoughTheClockIsSetMeanwhile(int minutes) throws Exception {
-        DrainManager stage = new DrainManager(
+        DrainManager manager = new DrainManager(
                 state, HERE, () -> Peers.NONE, events::add, () -> now, new ClockJumpTracker(() -> now, () -> 0));
-        stage.add(NODE1, HALF_AN_HOUR, bothUp());
+        manager.add(NODE1, HALF_AN_HOUR, bothUp());
 
         now = now.plus(Duration.ofMinutes(minutes));
 
         Instant end = now.plus(Duration.ofMinutes(30));
-        assertThat(stage.inForce().nextEnd(now)).contains(end);
-        assertThat(stage.settle(now).nextEnd(now)).contains(end);
-        assertThat(stage().inForce().nextEnd(now)).as("after a restart").contains(end);
+        assertThat(manager.inForce().nextEnd(now)).contains(end);
+        assertThat(manager.settle(now).nextEnd(now)).contains(end);
+        assertThat(manager().inForce().nextEnd(now)).as("after a restart").contains(end);
         assertThat(events).extracting(Event::name).containsExactly("drain_started");
     }
 
     @Test
     void aDrainSurvivesARestart() throws Exception {
-        Drain drain = stage().add(NODE1, HALF_AN_HOUR, bothUp());
+        Drain drain = manager().add(NODE1, HALF_AN_HOUR, bothUp());
 
-        assertThat(stage().inForce().all()).containsExactly(drain);
+        assertThat(manager().inForce().all()).containsExactly(drain);
         assertThat(events).extracting(Event::name).containsExactly("drain_started");
         assertThat(events.getFirst().reason())
                 .contains("node1 drained since 2026-11-28T10:00:00Z: new kernel, until 2026-11-28T10:30:00Z");
@@ -82,14 +82,14 @@ class DrainManagerTest {
 
     @Test
     void itEndsByItselfAndThatIsToldOnce() throws Exception {
-        DrainManager stage = stage();
-        stage.add(BACKEND, HALF_AN_HOUR, bothUp());
+        DrainManager manager = manager();
+        manager.add(BACKEND, HALF_AN_HOUR, bothUp());
         now = now.plus(Duration.ofMinutes(30));
 
-        assertThat(stage.inForce().isEmpty()).isTrue();
-        assertThat(stage.settle(now).isEmpty()).isTrue();
-        assertThat(stage.settle(now).isEmpty()).isTrue();
-        assertThat(stage().settle(now).isEmpty()).isTrue();
+        assertThat(manager.inForce().isEmpty()).isTrue();
+        assertThat(manager.settle(now).isEmpty()).isTrue();
+        assertThat(manager.settle(now).isEmpty()).isTrue();
+        assertThat(manager().settle(now).isEmpty()).isTrue();
         assertThat(events).extracting(Event::name).containsExactly("drain_started", "drain_ended");
         assertThat(events.getLast().service()).contains("site");
         assertThat(events.getLast().backend()).contains("node1:80");
@@ -98,63 +98,63 @@ class DrainManagerTest {
 
     @Test
     void oneThatEndedWhileNobodyRanIsToldAtTheNextStart() throws Exception {
-        stage().add(NODE1, HALF_AN_HOUR, bothUp());
+        manager().add(NODE1, HALF_AN_HOUR, bothUp());
         now = now.plus(Duration.ofHours(1));
         events.clear();
 
-        assertThat(stage().settle(now).isEmpty()).isTrue();
+        assertThat(manager().settle(now).isEmpty()).isTrue();
 
         assertThat(events).extracting(Event::name).containsExactly("drain_ended");
     }
 
     @Test
     void itIsTakenBackOnce() throws Exception {
-        DrainManager stage = stage();
-        stage.add(NODE1, HALF_AN_HOUR, bothUp());
+        DrainManager manager = manager();
+        manager.add(NODE1, HALF_AN_HOUR, bothUp());
 
-        assertThat(stage.remove(NODE1)).isTrue();
-        assertThat(stage.remove(NODE1)).isFalse();
-        assertThat(stage().inForce().isEmpty()).isTrue();
+        assertThat(manager.remove(NODE1)).isTrue();
+        assertThat(manager.remove(NODE1)).isFalse();
+        assertThat(manager().inForce().isEmpty()).isTrue();
         assertThat(events.getLast().reason().orElse("")).startsWith("node1 undrained on here; was drained since");
     }
 
     @Test
     void askingAgainChangesTheEndAndKeepsTheBeginning() throws Exception {
-        DrainManager stage = stage();
-        Drain first = stage.add(NODE1, HALF_AN_HOUR, bothUp());
+        DrainManager manager = manager();
+        Drain first = manager.add(NODE1, HALF_AN_HOUR, bothUp());
         now = now.plus(Duration.ofMinutes(10));
 
-        Drain second = stage.add(NODE1, HALF_AN_HOUR, bothUp());
+        Drain second = manager.add(NODE1, HALF_AN_HOUR, bothUp());
 
         assertThat(second.since()).isEqualTo(first.since());
         assertThat(second.until()).contains(now.plus(Duration.ofMinutes(30)));
-        assertThat(stage.inForce().all()).containsExactly(second);
+        assertThat(manager.inForce().all()).containsExactly(second);
     }
 
     @Test
     void whatIsRefusedForAnotherServiceIsRefusedBeforePrimariesMove() throws Exception {
-        DrainManager stage = stage();
+        DrainManager manager = manager();
 
-        assertThatThrownBy(() -> stage.refuseIfLast(NODE1, HALF_AN_HOUR, oneUp()))
+        assertThatThrownBy(() -> manager.refuseIfLast(NODE1, HALF_AN_HOUR, oneUp()))
                 .isInstanceOf(DrainRefusedException.class)
                 .hasMessageContaining("no other backend is healthy for site");
 
-        stage.refuseIfLast(NODE1, FORCED, oneUp());
-        stage.refuseIfLast(NODE1, HALF_AN_HOUR, bothUp());
-        assertThat(stage.inForce().isEmpty()).isTrue();
+        manager.refuseIfLast(NODE1, FORCED, oneUp());
+        manager.refuseIfLast(NODE1, HALF_AN_HOUR, bothUp());
+        assertThat(manager.inForce().isEmpty()).isTrue();
     }
 
     @Test
     void theLastHealthyOneIsTakenByForceAlone() throws Exception {
-        DrainManager stage = stage();
+        DrainManager manager = manager();
 
-        assertThatThrownBy(() -> stage.add(NODE1, HALF_AN_HOUR, oneUp()))
+        assertThatThrownBy(() -> manager.add(NODE1, HALF_AN_HOUR, oneUp()))
                 .isInstanceOf(DrainRefusedException.class)
                 .hasMessage("cannot drain node1: no other backend is healthy for site; with --force it is drained"
                         + " anyway");
-        assertThat(stage.inForce().isEmpty()).isTrue();
+        assertThat(manager.inForce().isEmpty()).isTrue();
 
-        assertThat(stage.add(NODE1, FORCED, oneUp()).forced()).isTrue();
+        assertThat(manager.add(NODE1, FORCED, oneUp()).forced()).isTrue();
         assertThat(events.getLast().reason().orElse(""))
                 .endsWith("; forced, although no other backend is healthy for site");
     }
@@ -163,25 +163,25 @@ class DrainManagerTest {
     void aFileThatCannotBeReadIsKeptAsideAndNothingIsDrained() throws Exception {
         Files.writeString(state.resolve("drains.json"), "{nonsense");
 
-        DrainManager stage = stage();
+        DrainManager manager = manager();
 
-        assertThat(stage.inForce().isEmpty()).isTrue();
+        assertThat(manager.inForce().isEmpty()).isTrue();
         assertThat(events).extracting(Event::name).containsExactly("state_unreadable");
         assertThat(state.resolve("drains.json.unreadable")).content().isEqualTo("{nonsense");
-        stage.add(NODE1, HALF_AN_HOUR, bothUp());
-        assertThat(stage().inForce().all()).hasSize(1);
+        manager.add(NODE1, HALF_AN_HOUR, bothUp());
+        assertThat(manager().inForce().all()).hasSize(1);
     }
 
     @Test
     void aDiskThatRefusesIsToldOnceAndTheDrainIsInForceAllTheSame() throws IOException, DrainRefusedException {
         Path noDirectory = Files.writeString(state.resolve("file"), "");
-        DrainManager stage = new DrainManager(noDirectory, HERE, () -> Peers.NONE, events::add, () -> now);
+        DrainManager manager = new DrainManager(noDirectory, HERE, () -> Peers.NONE, events::add, () -> now);
         events.clear();
 
-        stage.add(NODE1, HALF_AN_HOUR, bothUp());
-        stage.add(BACKEND, HALF_AN_HOUR, bothUp());
+        manager.add(NODE1, HALF_AN_HOUR, bothUp());
+        manager.add(BACKEND, HALF_AN_HOUR, bothUp());
 
-        assertThat(stage.inForce().all()).hasSize(2);
+        assertThat(manager.inForce().all()).hasSize(2);
         assertThat(events)
                 .extracting(Event::name)
                 .containsExactly("state_not_written", "drain_started", "drain_started");
@@ -190,14 +190,14 @@ class DrainManagerTest {
     @Test
     void aDrainThatCouldNotBeSavedIsSavedOnceTheDirectoryIsWritable() throws IOException, DrainRefusedException {
         Path late = Files.writeString(state.resolve("file"), "");
-        DrainManager stage = new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now);
-        stage.add(NODE1, HALF_AN_HOUR, bothUp());
-        stage.retryFailedWrite();
+        DrainManager manager = new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now);
+        manager.add(NODE1, HALF_AN_HOUR, bothUp());
+        manager.retryFailedWrite();
         Files.delete(late);
         events.clear();
 
-        stage.retryFailedWrite();
-        stage.retryFailedWrite();
+        manager.retryFailedWrite();
+        manager.retryFailedWrite();
 
         assertThat(events).extracting(Event::name).containsExactly("state_written");
         assertThat(new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now)
@@ -236,37 +236,37 @@ class DrainManagerTest {
         Other other = new Other();
         Drain theirs = theirs(NODE1);
         other.said = LocalDrains.NONE.with(Drains.NONE.with(theirs));
-        DrainManager stage = stage(other);
-        Drain ours = stage.add(BACKEND, HALF_AN_HOUR, bothUp());
+        DrainManager manager = manager(other);
+        Drain ours = manager.add(BACKEND, HALF_AN_HOUR, bothUp());
 
-        assertThat(stage.inForce().all()).containsExactly(theirs, ours);
-        assertThat(stage().inForce().all()).containsExactly(ours);
+        assertThat(manager.inForce().all()).containsExactly(theirs, ours);
+        assertThat(manager().inForce().all()).containsExactly(ours);
     }
 
     @Test
     void whatIsDrainedElsewhereCanBeUndrainedHereAlsoWhileThatNodeIsOutOfReach() {
         Other other = new Other();
         other.said = LocalDrains.NONE.with(Drains.NONE.with(theirs(NODE1)));
-        DrainManager stage = stage(other);
+        DrainManager manager = manager(other);
 
-        assertThat(stage.remove(NODE1)).isTrue();
+        assertThat(manager.remove(NODE1)).isTrue();
 
-        assertThat(stage.inForce().isEmpty()).isTrue();
-        assertThat(stage(other).inForce().isEmpty()).as("after a restart").isTrue();
-        assertThat(stage.remove(NODE1)).isFalse();
+        assertThat(manager.inForce().isEmpty()).isTrue();
+        assertThat(manager(other).inForce().isEmpty()).as("after a restart").isTrue();
+        assertThat(manager.remove(NODE1)).isFalse();
     }
 
     @Test
     void whatWasUndrainedElsewhereEndsHereAndIsTold() throws Exception {
         Other other = new Other();
-        DrainManager stage = stage(other);
-        Drain drain = stage.add(NODE1, HALF_AN_HOUR, bothUp());
+        DrainManager manager = manager(other);
+        Drain drain = manager.add(NODE1, HALF_AN_HOUR, bothUp());
 
         other.said = LocalDrains.NONE.and(drain.id());
 
-        assertThat(stage.inForce().isEmpty()).isTrue();
-        assertThat(stage.settle(now).isEmpty()).isTrue();
-        assertThat(stage.own().drains().isEmpty()).isTrue();
+        assertThat(manager.inForce().isEmpty()).isTrue();
+        assertThat(manager.settle(now).isEmpty()).isTrue();
+        assertThat(manager.own().drains().isEmpty()).isTrue();
         assertThat(events.getLast().name()).isEqualTo("drain_ended");
         assertThat(events.getLast().reason().orElseThrow()).contains("node1 undrained on another node");
     }
@@ -274,32 +274,32 @@ class DrainManagerTest {
     @Test
     void aDrainThatFollowsOneThatWasUndrainedElsewhereIsAnother() throws Exception {
         Other other = new Other();
-        DrainManager stage = stage(other);
+        DrainManager manager = manager(other);
         other.said =
-                LocalDrains.NONE.and(stage.add(NODE1, HALF_AN_HOUR, bothUp()).id());
+                LocalDrains.NONE.and(manager.add(NODE1, HALF_AN_HOUR, bothUp()).id());
         now = now.plusSeconds(1);
 
-        Drain again = stage.add(NODE1, HALF_AN_HOUR, bothUp());
+        Drain again = manager.add(NODE1, HALF_AN_HOUR, bothUp());
 
-        assertThat(stage.settle(now).all()).containsExactly(again);
+        assertThat(manager.settle(now).all()).containsExactly(again);
     }
 
     @Test
     void anUndrainingIsForgottenWhenItsNodeIsKnownToHaveHeardOfIt() {
         Other other = new Other();
         other.said = LocalDrains.NONE.with(Drains.NONE.with(theirs(NODE1)));
-        DrainManager stage = stage(other);
-        stage.remove(NODE1);
+        DrainManager manager = manager(other);
+        manager.remove(NODE1);
 
-        stage.settle(now);
-        assertThat(stage.own().revoked()).hasSize(1);
+        manager.settle(now);
+        assertThat(manager.own().revoked()).hasSize(1);
         other.known = false;
         other.said = LocalDrains.NONE;
-        stage.settle(now);
-        assertThat(stage.own().revoked()).as("while it is not known").hasSize(1);
+        manager.settle(now);
+        assertThat(manager.own().revoked()).as("while it is not known").hasSize(1);
 
         other.known = true;
-        stage.settle(now);
-        assertThat(stage.own().revoked()).isEmpty();
+        manager.settle(now);
+        assertThat(manager.own().revoked()).isEmpty();
     }
 }

@@ -94,32 +94,32 @@ class DrainTargetParserTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
-        DrainTargetParser lookup = new DrainTargetParser(TestBackends.registry(aliased), Optional.empty());
+        DrainTargetParser parser = new DrainTargetParser(TestBackends.registry(aliased), Optional.empty());
 
-        assertThat(lookup.find("WWW.site")).isEqualTo(found(new DrainTarget.OfService(plain.name())));
-        assertThat(lookup.find("www.site/node1.bolabaden.org:80"))
+        assertThat(parser.find("WWW.site")).isEqualTo(found(new DrainTarget.OfService(plain.name())));
+        assertThat(parser.find("www.site/node1.bolabaden.org:80"))
                 .isEqualTo(found(new DrainTarget.OfBackend(ONE.id())));
-        assertThat(lookup.find("ww.site")).isInstanceOf(DrainTargetParser.Unknown.class);
+        assertThat(parser.find("ww.site")).isInstanceOf(DrainTargetParser.Unknown.class);
     }
 
     @Test
     void aBackendOfAnotherServiceIsNotMeant() {
         Backend copy = TestBackends.peer("other", "node1.bolabaden.org", 80);
-        DrainTargetParser lookup = new DrainTargetParser(
+        DrainTargetParser parser = new DrainTargetParser(
                 TestBackends.registry(TestBackends.service(ONE), TestBackends.service(copy)), Optional.empty());
 
-        assertThat(lookup.find("other/node1.bolabaden.org:80")).isEqualTo(found(new DrainTarget.OfBackend(copy.id())));
-        assertThat(lookup.find("/node1.bolabaden.org:80")).isInstanceOf(DrainTargetParser.Unknown.class);
+        assertThat(parser.find("other/node1.bolabaden.org:80")).isEqualTo(found(new DrainTarget.OfBackend(copy.id())));
+        assertThat(parser.find("/node1.bolabaden.org:80")).isInstanceOf(DrainTargetParser.Unknown.class);
     }
 
     @Test
     void theFirstPartOfAnAddressIsNoName() {
         Backend address = TestBackends.peer("site", "10.0.0.1", 80);
-        DrainTargetParser lookup =
+        DrainTargetParser parser =
                 new DrainTargetParser(TestBackends.registry(TestBackends.service(address)), Optional.empty());
 
-        assertThat(lookup.find("10")).isInstanceOf(DrainTargetParser.Unknown.class);
-        assertThat(lookup.find("10.0.0.1")).isEqualTo(found(new DrainTarget.OfNode(address.node())));
+        assertThat(parser.find("10")).isInstanceOf(DrainTargetParser.Unknown.class);
+        assertThat(parser.find("10.0.0.1")).isEqualTo(found(new DrainTarget.OfNode(address.node())));
     }
 
     @Test

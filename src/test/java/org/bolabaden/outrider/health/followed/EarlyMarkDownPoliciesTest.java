@@ -52,8 +52,8 @@ class EarlyMarkDownPoliciesTest {
     private static HaproxyServerReport up(boolean checked) {
         return new HaproxyServerReport(
                 HaproxyServerReport.State.UP,
-                checked ? HaproxyServerReport.Answer.PASSED : HaproxyServerReport.Answer.UNCHECKED,
-                HaproxyServerReport.Question.HEALTH,
+                checked ? HaproxyServerReport.Outcome.PASSED : HaproxyServerReport.Outcome.UNCHECKED,
+                HaproxyServerReport.Purpose.HEALTH,
                 "",
                 Optional.of(new HaproxyCheckTiming(3, Optional.of(Duration.ofSeconds(2)), false))
                         .filter(_ -> checked));

@@ -17,14 +17,14 @@ class EarlyMarkDownPolicyTest {
     private static final ProbeResult PASSED = new ProbeResult(
             Instant.EPOCH, new ProbeResult.Timings(0, 0, 0, 0, 0), Optional.empty(), Optional.empty(), 0);
 
-    private final EarlyMarkDownPolicy guard = new EarlyMarkDownPolicy();
+    private final EarlyMarkDownPolicy policy = new EarlyMarkDownPolicy();
 
     private boolean holdsBackTheThird(FailureReason.Kind failure) {
         ProbeResult failed = PASSED.failing(new FailureReason(failure));
-        guard.holdsBack(CHECK, PASSED, true, 3);
-        assertThat(guard.holdsBack(CHECK, failed, true, 3)).isFalse();
-        assertThat(guard.holdsBack(CHECK, failed, true, 3)).isFalse();
-        return guard.holdsBack(CHECK, failed, true, 3);
+        policy.holdsBack(CHECK, PASSED, true, 3);
+        assertThat(policy.holdsBack(CHECK, failed, true, 3)).isFalse();
+        assertThat(policy.holdsBack(CHECK, failed, true, 3)).isFalse();
+        return policy.holdsBack(CHECK, failed, true, 3);
     }
 
     @Test
@@ -37,12 +37,12 @@ class EarlyMarkDownPolicyTest {
     void aWrongStatusCountsOnceThreeRequestsInARowHaveFailed() {
         assertThat(holdsBackTheThird(FailureReason.Kind.STATUS)).isTrue();
 
-        assertThat(guard.count(new ResponseCounts(90, 5, 0, 0))).isFalse();
-        assertThat(guard.count(new ResponseCounts(90, 7, 0, 0))).isFalse();
-        assertThat(guard.count(new ResponseCounts(90, 8, 0, 0))).isTrue();
+        assertThat(policy.count(new ResponseCounts(90, 5, 0, 0))).isFalse();
+        assertThat(policy.count(new ResponseCounts(90, 7, 0, 0))).isFalse();
+        assertThat(policy.count(new ResponseCounts(90, 8, 0, 0))).isTrue();
         assertThat(holdsBackTheThird(FailureReason.Kind.STATUS)).isFalse();
 
-        guard.count(new ResponseCounts(91, 8, 0, 0));
+        policy.count(new ResponseCounts(91, 8, 0, 0));
         assertThat(holdsBackTheThird(FailureReason.Kind.STATUS)).isTrue();
     }
 
@@ -50,7 +50,7 @@ class EarlyMarkDownPolicyTest {
     void aTimeoutCountsWhileAClientWaits() {
         assertThat(holdsBackTheThird(FailureReason.Kind.RESPONSE_TIMEOUT)).isTrue();
 
-        guard.count(new ResponseCounts(0, 0, 0, 1));
+        policy.count(new ResponseCounts(0, 0, 0, 1));
 
         assertThat(holdsBackTheThird(FailureReason.Kind.RESPONSE_TIMEOUT)).isFalse();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.health.followed.HaproxyServerReport.Answer;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport.Outcome;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport.State;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -15,51 +15,51 @@ class FollowedServerChecksTest {
             Instant.EPOCH, new ProbeResult.Timings(0, 0, 0, 0, 0), Optional.empty(), Optional.empty(), 0);
     private static final ProbeResult REFUSED = PASSED.failing(new FailureReason(FailureReason.Kind.REFUSED));
     private static final ProbeResult WRONG = PASSED.failing(new FailureReason(FailureReason.Kind.STATUS, "404"));
-    private static final HaproxyServerReport WELL = report(State.UP, Answer.PASSED);
-    private static final HaproxyServerReport DEAD = report(State.DOWN, Answer.NO_CONNECTION);
+    private static final HaproxyServerReport WELL = report(State.UP, Outcome.PASSED);
+    private static final HaproxyServerReport DEAD = report(State.DOWN, Outcome.NO_CONNECTION);
 
-    private final FollowedServerChecks evidence = new FollowedServerChecks();
+    private final FollowedServerChecks checks = new FollowedServerChecks();
 
-    private static HaproxyServerReport report(State state, Answer response) {
-        return new HaproxyServerReport(state, response, HaproxyServerReport.Question.HEALTH, "");
+    private static HaproxyServerReport report(State state, Outcome response) {
+        return new HaproxyServerReport(state, response, HaproxyServerReport.Purpose.HEALTH, "");
     }
 
     @Test
     void haproxyDecidesAloneAboutAServerThatOutriderHasNeverReached() {
-        assertThat(evidence.weigh(REFUSED, WELL).passed()).isTrue();
-        assertThat(evidence.weigh(REFUSED, DEAD).failure().orElseThrow().isFromHaproxy())
+        assertThat(checks.weigh(REFUSED, WELL).passed()).isTrue();
+        assertThat(checks.weigh(REFUSED, DEAD).failure().orElseThrow().isFromHaproxy())
                 .isTrue();
     }
 
     @Test
     void aCheckThatHasNeverPassedStillFindsAClosedPort() {
-        assertThat(evidence.weigh(WRONG, WELL).passed()).isTrue();
-        assertThat(evidence.weigh(REFUSED, WELL)).isEqualTo(REFUSED);
+        assertThat(checks.weigh(WRONG, WELL).passed()).isTrue();
+        assertThat(checks.weigh(REFUSED, WELL)).isEqualTo(REFUSED);
     }
 
     @Test
     void neitherOutridersOwnHoldNorAnOlderReportKeepsARecoveredServerDown() {
-        evidence.weigh(PASSED, WELL);
-        evidence.weigh(REFUSED, WELL);
+        checks.weigh(PASSED, WELL);
+        checks.weigh(REFUSED, WELL);
 
-        assertThat(evidence.weigh(PASSED, report(State.DOWN, Answer.PASSED)).passed())
+        assertThat(checks.weigh(PASSED, report(State.DOWN, Outcome.PASSED)).passed())
                 .isTrue();
-        assertThat(evidence.weigh(PASSED, DEAD).passed()).isTrue();
-        evidence.weigh(PASSED, WELL);
-        assertThat(evidence.weigh(PASSED, DEAD).passed()).isFalse();
+        assertThat(checks.weigh(PASSED, DEAD).passed()).isTrue();
+        checks.weigh(PASSED, WELL);
+        assertThat(checks.weigh(PASSED, DEAD).passed()).isFalse();
     }
 
     @Test
     void aNeedlessConnectionIsNotRepeatedSoon() {
-        evidence.weigh(PASSED, WELL);
-        assertThat(evidence.needsConnection()).isFalse();
-        evidence.doubt(false, Instant.EPOCH);
-        assertThat(evidence.needsConnection()).isTrue();
-        evidence.weigh(PASSED, WELL);
+        checks.weigh(PASSED, WELL);
+        assertThat(checks.needsConnection()).isFalse();
+        checks.doubt(false, Instant.EPOCH);
+        assertThat(checks.needsConnection()).isTrue();
+        checks.weigh(PASSED, WELL);
 
-        evidence.doubt(false, Instant.EPOCH.plusSeconds(29));
-        assertThat(evidence.needsConnection()).isFalse();
-        evidence.doubt(false, Instant.EPOCH.plusSeconds(30));
-        assertThat(evidence.needsConnection()).isTrue();
+        checks.doubt(false, Instant.EPOCH.plusSeconds(29));
+        assertThat(checks.needsConnection()).isFalse();
+        checks.doubt(false, Instant.EPOCH.plusSeconds(30));
+        assertThat(checks.needsConnection()).isTrue();
     }
 }

@@ -15,14 +15,14 @@ class PerServiceExceptionGuardTest {
     @Test
     void anErrorInOneServiceStopsNoOtherAndIsReportedOnceAMinute() {
         List<Event> events = new ArrayList<>();
-        PerServiceExceptionGuard faults = new PerServiceExceptionGuard(events::add);
+        PerServiceExceptionGuard guard = new PerServiceExceptionGuard(events::add);
         List<Integer> results = new ArrayList<>();
 
         for (int second : List.of(0, 1, 61)) {
             Map<ServiceName, String> states = new LinkedHashMap<>();
             states.put(new ServiceName("tool"), "no number");
             states.put(new ServiceName("shop"), "7");
-            faults.forEach(states, Instant.ofEpochSecond(second), (_, state) -> results.add(Integer.valueOf(state)));
+            guard.forEach(states, Instant.ofEpochSecond(second), (_, state) -> results.add(Integer.valueOf(state)));
             assertThat(states).containsOnlyKeys(new ServiceName("shop"));
         }
 

@@ -19,7 +19,7 @@ class ProxyRequestCounterDeltasTest {
     }
 
     @Test
-    void whatAProxyCountedBeforeTheFirstReadingIsNoNews() {
+    void whatAProxyCountedBeforeTheFirstReadingIsNoChange() {
         assertThat(aSecondLater(100, 900, 7)).isEqualTo(RequestOutcomes.NONE);
         assertThat(aSecondLater(105, 901, 7)).isEqualTo(new RequestOutcomes(5, 1, 0));
     }

@@ -51,7 +51,7 @@ final class SimulatedNode {
         this.byProxy = byProxy;
         DiscoveredServices shop = DiscoveredServices.of(SHOP)
                 .by(byProxy ? HopRouterSettings.HopKind.PROXY : HopRouterSettings.HopKind.HEADERS)
-                .guard(asked ? AuthMiddlewarePresence.NONE : AuthMiddlewarePresence.LOGIN);
+                .auth(asked ? AuthMiddlewarePresence.NONE : AuthMiddlewarePresence.LOGIN);
         for (int node = 0; node < nodes; node++) {
             String edge = "https://10.8.0." + (node + 1);
             shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);
@@ -142,7 +142,7 @@ final class SimulatedNode {
             waiting.put(id(node), new ResponseCounts(0, 0, 0, open[node]));
         }
         pool.step(
-                new PoolWeightTracker.Facts(
+                new PoolWeightTracker.Input(
                         healthy,
                         Map.of(),
                         Set.of(),

@@ -41,6 +41,6 @@ public record SimulatedOutliers(OutlierDetectionStage stage) {
     }
 
     public void turn(Instant now) {
-        stage.turn(now);
+        stage.iterate(now);
     }
 }

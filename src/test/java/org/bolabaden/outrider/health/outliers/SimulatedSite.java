@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.weights.WeightController;
  * second.
  */
 final class SimulatedSite {
-    private final OutlierDetector watch = new OutlierDetector();
+    private final OutlierDetector detector = new OutlierDetector();
     private final PoolWeightTracker managed = new PoolWeightTracker(Instant.EPOCH);
     private final List<Backend> backends;
     private final Map<Backend, Integer> credit = new HashMap<>();
@@ -58,7 +58,7 @@ final class SimulatedSite {
             for (int one = 0; one < requestsPerSecond; one++) {
                 Backend chosen = deal();
                 int bad = failing.test(chosen, requests++) ? 1 : 0;
-                watch.count(now, Set.of(chosen.id()), new RequestOutcomes(1 - bad, bad, 0));
+                detector.count(now, Set.of(chosen.id()), new RequestOutcomes(1 - bad, bad, 0));
                 managed.countInHaproxy(chosen.id(), new RequestOutcomes(1 - bad, bad, 0));
                 failed += bad;
             }
@@ -70,11 +70,11 @@ final class SimulatedSite {
     private void look() {
         HealthyUndrainedBackends healthy =
                 new HealthyUndrainedBackends(TestBackends.service(backends), up().toList(), Set.of());
-        watch.judge(healthy, managed.shares().kept().keySet(), now);
+        detector.judge(healthy, managed.shares().kept().keySet(), now);
         managed.step(
-                new PoolWeightTracker.Facts(
+                new PoolWeightTracker.Input(
                         healthy,
-                        watch.suspicions(),
+                        detector.suspicions(),
                         Set.of(),
                         Map.of(),
                         new WeightController.Rules(Optional.empty(), true),
@@ -84,8 +84,8 @@ final class SimulatedSite {
                         PoolBalancingConfig.BY_REGISTRY),
                 now);
         everEjected.addAll(report().ejected().keySet());
-        if (watch.wantsFrontPages()) {
-            watch.take(new FrontPageProbeResults(
+        if (detector.wantsFrontPages()) {
+            detector.take(new FrontPageProbeResults(
                     now,
                     frontPageFailsAt.stream().collect(Collectors.toMap(Backend::id, _ -> "GET / answers 500")),
                     up().filter(one -> !frontPageFailsAt.contains(one))
@@ -120,7 +120,7 @@ final class SimulatedSite {
     }
 
     OutlierReport report() {
-        return OutlierReport.of(Map.of(backends.getFirst().id().service(), watch), now);
+        return OutlierReport.of(Map.of(backends.getFirst().id().service(), detector), now);
     }
 
     Set<BackendId> everEjected() {

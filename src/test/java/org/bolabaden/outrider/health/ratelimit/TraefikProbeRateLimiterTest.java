@@ -34,7 +34,7 @@ class TraefikProbeRateLimiterTest {
             answersAfter(90);
             assertThat(rateLimiter.spend(Cost.HANDSHAKE)).isZero();
         }
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
@@ -47,7 +47,7 @@ class TraefikProbeRateLimiterTest {
     }
 
     @Test
-    void aTimeoutShrinksTheBudgetToo() {
+    void aTimeoutShrinksTheLimitToo() {
         timesOut();
 
         assertThat(rateLimiter.spend(Cost.HANDSHAKE)).hasSeconds(1);
@@ -63,7 +63,7 @@ class TraefikProbeRateLimiterTest {
     }
 
     @Test
-    void theBudgetGrowsBackWithTimeAndWithPromptAnswers() {
+    void theLimitGrowsBackWithTimeAndWithPromptAnswers() {
         answersAfter(500);
         now += millis(2_000);
         assertThat(rateLimiter.spend(Cost.HANDSHAKE)).hasMillis(500);
@@ -87,25 +87,25 @@ class TraefikProbeRateLimiterTest {
     void anEdgeIsSlowFromItsThirdLateAnswerUntilItGivesNoMore() {
         answersAfter(600);
         answersAfter(600);
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.PROMPT);
 
         answersAfter(600);
         answersAfter(1);
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.SLOW);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.SLOW);
 
         now += millis(8_000);
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
     void anEdgeThatHasStoodStillOnceIsNotSlow() {
         timesOut();
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.STALLED);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.STALLED);
 
         for (int waitedTogether = 0; waitedTogether < 5; waitedTogether++) {
             rateLimiter.answered(millis(4_000));
         }
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
@@ -118,25 +118,25 @@ class TraefikProbeRateLimiterTest {
         rateLimiter.missed();
 
         assertThat(rateLimiter.isBehind()).isFalse();
-        assertThat(rateLimiter.speed()).isEqualTo(TraefikResponsiveness.PROMPT);
+        assertThat(rateLimiter.responsiveness()).isEqualTo(TraefikResponsiveness.PROMPT);
     }
 
     @Test
-    void allAddressesOfANodeShareOneBudgetWhichOutlastsAChange() {
+    void allAddressesOfANodeShareOneLimitWhichOutlastsAChange() {
         NodeName alder = new NodeName("alder");
         NodeName birch = new NodeName("birch");
         Endpoint own = new Endpoint("10.8.0.1", 443);
         Endpoint secure = new Endpoint("10.8.0.2", 443);
         Endpoint plain = new Endpoint("10.8.0.2", 80);
-        TraefikProbeRateLimiters budgets = new TraefikProbeRateLimiters();
-        budgets.follow(alder, Map.of(secure, birch));
-        TraefikProbeRateLimiter ofBirch = budgets.of(birch);
+        TraefikProbeRateLimiters rateLimiters = new TraefikProbeRateLimiters();
+        rateLimiters.follow(alder, Map.of(secure, birch));
+        TraefikProbeRateLimiter ofBirch = rateLimiters.of(birch);
 
-        budgets.follow(alder, Map.of(own, alder, secure, birch, plain, birch));
+        rateLimiters.follow(alder, Map.of(own, alder, secure, birch, plain, birch));
 
-        assertThat(budgets.at(own)).containsSame(budgets.own());
-        assertThat(budgets.at(secure)).containsSame(ofBirch);
-        assertThat(budgets.at(plain)).containsSame(ofBirch);
-        assertThat(budgets.ofHost(new Endpoint("10.8.0.2", 5432))).isSameAs(ofBirch);
+        assertThat(rateLimiters.at(own)).containsSame(rateLimiters.own());
+        assertThat(rateLimiters.at(secure)).containsSame(ofBirch);
+        assertThat(rateLimiters.at(plain)).containsSame(ofBirch);
+        assertThat(rateLimiters.ofHost(new Endpoint("10.8.0.2", 5432))).isSameAs(ofBirch);
     }
 }

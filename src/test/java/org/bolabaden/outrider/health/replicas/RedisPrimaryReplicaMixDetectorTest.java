@@ -40,7 +40,8 @@ class RedisPrimaryReplicaMixDetectorTest {
             _ -> {});
     private final List<Backend> asked = new ArrayList<>();
     private Registry registry = Registry.EMPTY;
-    private final RedisPrimaryReplicaMixDetector watch = new RedisPrimaryReplicaMixDetector(() -> registry, this::ask);
+    private final RedisPrimaryReplicaMixDetector detector =
+            new RedisPrimaryReplicaMixDetector(() -> registry, this::ask);
 
     @TempDir
     Path directory;
@@ -65,14 +66,14 @@ class RedisPrimaryReplicaMixDetectorTest {
                         "tcp: {%s: {%s, backends: ['127.0.0.1:%d', '127.0.0.1:%d']}}"
                                 .formatted(name, keys, first, second));
         registry = files.read().registry(files.read().settings());
-        watch.follow();
+        detector.follow();
     }
 
     private List<Cause> afterChecks(Duration later) {
         ProbeResult passed = new ProbeResult(
                 START.plus(later), new ProbeResult.Timings(0, 0, 0, 0, 0), Optional.empty(), Optional.empty(), 0);
-        registry.backends().forEach(backend -> watch.checked(backend, passed));
-        return watch.causes(START);
+        registry.backends().forEach(backend -> detector.checked(backend, passed));
+        return detector.causes(START);
     }
 
     @Test

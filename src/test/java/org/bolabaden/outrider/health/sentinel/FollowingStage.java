@@ -63,7 +63,7 @@ final class FollowingStage implements AutoCloseable {
 
             @Override
             public void onNext(Message<?> message) {
-                stage.heard((SentinelObservationMessage) message.getPayload());
+                stage.observe((SentinelObservationMessage) message.getPayload());
             }
 
             @Override

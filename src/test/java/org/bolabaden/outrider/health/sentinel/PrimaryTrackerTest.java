@@ -39,10 +39,10 @@ class PrimaryTrackerTest {
             List.of(new Endpoint("node1", 26_379), new Endpoint("node2", 26_379), new Endpoint("node3", 26_379));
     private static final Map<Endpoint, Optional<MinReplicas>> NOTHING = Map.of();
 
-    private final PrimaryTracker board = new PrimaryTracker(PrimaryStateFile.NONE);
+    private final PrimaryTracker tracker = new PrimaryTracker(PrimaryStateFile.NONE);
     private final PrimaryWarnings warnings = new PrimaryWarnings();
     private final List<Event> seen = new ArrayList<>();
-    private PrimaryTracker.Snapshot told = new PrimaryTracker.Snapshot(Map.of());
+    private PrimaryTracker.Snapshot snapshot = new PrimaryTracker.Snapshot(Map.of());
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private static BackendId id(Endpoint backend) {
@@ -68,11 +68,11 @@ class PrimaryTrackerTest {
     }
 
     private void follow(SinglePrimaryService... watches) {
-        board.follow(List.of(watches), now);
+        tracker.follow(List.of(watches), now);
     }
 
     private void signal(SentinelObservation observation) {
-        board.accept(new SentinelObservationMessage(SERVICE, observation))
+        tracker.accept(new SentinelObservationMessage(SERVICE, observation))
                 .ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
     }
 
@@ -108,18 +108,18 @@ class PrimaryTrackerTest {
     }
 
     private Primary primary() {
-        return board.snapshot().primaries().get(SERVICE);
+        return tracker.snapshot().primaries().get(SERVICE);
     }
 
-    private List<Event> news() {
-        PrimaryTracker.Snapshot next = board.snapshot();
-        List<Event> events = next.since(told);
-        told = next;
+    private List<Event> events() {
+        PrimaryTracker.Snapshot next = tracker.snapshot();
+        List<Event> events = next.since(snapshot);
+        snapshot = next;
         return events;
     }
 
     private List<String> warned() {
-        return warnings.look(board.snapshot(), NOTHING, now).stream()
+        return warnings.check(tracker.snapshot(), NOTHING, now).stream()
                 .map(Event::name)
                 .toList();
     }
@@ -129,7 +129,7 @@ class PrimaryTrackerTest {
         follow(new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(B)), LISTED));
 
         assertThat(primary().offered()).contains(id(B));
-        assertThat(board.snapshot().memory()).isEqualTo(PrimaryStateFile.NONE);
+        assertThat(tracker.snapshot().toStateFile()).isEqualTo(PrimaryStateFile.NONE);
     }
 
     @Test
@@ -159,11 +159,11 @@ class PrimaryTrackerTest {
     void whatIsRememberedOfAnotherMasterCountsForNothing() {
         follow(following("redis-main"));
         offered(A, 3);
-        PrimaryStateFile memory = board.snapshot().memory();
+        PrimaryStateFile saved = tracker.snapshot().toStateFile();
 
-        PrimaryTracker same = new PrimaryTracker(memory);
+        PrimaryTracker same = new PrimaryTracker(saved);
         same.follow(List.of(following("redis-main")), now);
-        PrimaryTracker other = new PrimaryTracker(memory);
+        PrimaryTracker other = new PrimaryTracker(saved);
         other.follow(List.of(following("another")), now);
 
         assertThat(same.snapshot().primaries().get(SERVICE).offered()).contains(id(A));
@@ -173,7 +173,7 @@ class PrimaryTrackerTest {
     @Test
     void whatHaproxyHadReadyGoesOnUntilSomebodyIsProven() {
         follow(following("redis-main"));
-        board.adopt(SERVICE, Set.of(id(B)));
+        tracker.adopt(SERVICE, Set.of(id(B)));
 
         assertThat(primary())
                 .isEqualTo(new Primary.Unknown(Set.of(id(B)), primary().reason()));
@@ -183,8 +183,8 @@ class PrimaryTrackerTest {
     void anOfferAndItsChangeAreToldOnceWithTheirProof() {
         follow(following("redis-main"));
         offered(A, 0);
-        assertThat(news()).extracting(Event::name).containsExactly("primary_offered");
-        assertThat(news()).isEmpty();
+        assertThat(events()).extracting(Event::name).containsExactly("primary_offered");
+        assertThat(events()).isEmpty();
 
         signal(new SentinelObservation.Heard(
                 now, sentinel(0), PLACES.get(0), new SentinelEvent.SubjectivelyDown("redis-main", true)));
@@ -194,7 +194,7 @@ class PrimaryTrackerTest {
         names(1, B, 1);
         master(B);
 
-        Event event = news().getFirst();
+        Event event = events().getFirst();
         assertThat(event.name()).isEqualTo("primary_offered");
         assertThat(event.from()).contains("node1:6379");
         assertThat(event.to()).contains("node2:6379");
@@ -206,12 +206,12 @@ class PrimaryTrackerTest {
     void aPrimaryThatTheRegistryDoesNotListIsWithheldOnce() {
         follow(following("redis-main"));
         offered(A, 0);
-        news();
+        events();
 
         allName(new Endpoint("node9", 6_379), 1);
 
-        assertThat(news()).extracting(Event::name).containsExactly("primary_withheld");
-        assertThat(news()).isEmpty();
+        assertThat(events()).extracting(Event::name).containsExactly("primary_withheld");
+        assertThat(events()).isEmpty();
     }
 
     @Test
@@ -263,10 +263,10 @@ class PrimaryTrackerTest {
         offered(A, 0);
         Map<Endpoint, Optional<MinReplicas>> unset = Map.of(A, Optional.of(new MinReplicas(0, 10)));
 
-        assertThat(warnings.look(board.snapshot(), unset, now))
+        assertThat(warnings.check(tracker.snapshot(), unset, now))
                 .extracting(Event::name)
                 .containsExactly("min_replicas_unset");
-        assertThat(warnings.look(board.snapshot(), unset, now)).isEmpty();
+        assertThat(warnings.check(tracker.snapshot(), unset, now)).isEmpty();
     }
 
     private static SinglePrimaryService byRole() {
@@ -303,7 +303,7 @@ class PrimaryTrackerTest {
         follow(byRole());
         oneMaster();
 
-        PrimaryTracker again = new PrimaryTracker(board.snapshot().memory());
+        PrimaryTracker again = new PrimaryTracker(tracker.snapshot().toStateFile());
         again.follow(List.of(byRole()), now);
 
         assertThat(again.snapshot().primaries().get(SERVICE).offered()).contains(id(A));
@@ -314,7 +314,7 @@ class PrimaryTrackerTest {
         follow(following("redis-main"));
         offered(A, 3);
 
-        PrimaryTracker again = new PrimaryTracker(board.snapshot().memory());
+        PrimaryTracker again = new PrimaryTracker(tracker.snapshot().toStateFile());
         again.follow(List.of(following("redis-main")), now);
         again.follow(List.of(), now);
         again.follow(List.of(following("redis-main")), now);
@@ -344,7 +344,7 @@ class PrimaryTrackerTest {
     }
 
     private boolean matters(SentinelObservation observation) {
-        return board.accept(new SentinelObservationMessage(SERVICE, observation))
+        return tracker.accept(new SentinelObservationMessage(SERVICE, observation))
                 .orElseThrow()
                 .matters();
     }
@@ -382,18 +382,18 @@ class PrimaryTrackerTest {
     @Test
     void aSnapshotTellsOfWhomAChangeIsNearAndWhereTheOfferedAreReached() {
         follow(byRole());
-        assertThat(board.snapshot().urgent()).containsExactly(SERVICE);
-        assertThat(board.snapshot().offered()).isEmpty();
+        assertThat(tracker.snapshot().urgent()).containsExactly(SERVICE);
+        assertThat(tracker.snapshot().offered()).isEmpty();
 
         oneMaster();
 
-        assertThat(board.snapshot().urgent()).isEmpty();
-        assertThat(board.snapshot().offered()).containsOnlyKeys(A);
+        assertThat(tracker.snapshot().urgent()).isEmpty();
+        assertThat(tracker.snapshot().offered()).containsOnlyKeys(A);
     }
 
     @Test
     void whatIsNotFollowedIsNotTold() {
-        assertThat(board.accept(new SentinelObservationMessage(SERVICE, new SentinelObservation.Ticked(now))))
+        assertThat(tracker.accept(new SentinelObservationMessage(SERVICE, new SentinelObservation.Ticked(now))))
                 .isEmpty();
     }
 }

@@ -50,7 +50,7 @@ class RedisConnectorTest {
     private final Vertx vertx = Vertx.vertx();
     private final Context loop = vertx.getOrCreateContext();
     private final WorkerExecutor workers = vertx.createSharedWorkerExecutor("test", 1);
-    private final RedisConnector dialer = new RedisConnector(
+    private final RedisConnector connector = new RedisConnector(
             vertx,
             workers,
             new HostResolver(workers, RedisConnectorTest::lookup, InstantSource.system()),
@@ -72,7 +72,7 @@ class RedisConnectorTest {
     private RedisConnection dial(ConnectionTarget target) throws Exception {
         CompletableFuture<RedisConnection> done = new CompletableFuture<>();
         loop.runOnContext(ignored -> {
-            Future<RedisConnection> link = dialer.dial(target, 0, WITHIN);
+            Future<RedisConnection> link = connector.connect(target, 0, WITHIN);
             link.onSuccess(done::complete).onFailure(done::completeExceptionally);
         });
         try {

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 
 class RedisDataLossDetectorTest {
     private final FailoverFixture scene = FailoverFixture.calm();
-    private final RedisDataLossDetector watch = new RedisDataLossDetector();
+    private final RedisDataLossDetector detector = new RedisDataLossDetector();
 
     private List<String> look(String runId, long keys, boolean appendOnly, Optional<Boolean> snapshots) {
-        PrimaryInfo facts =
+        PrimaryInfo info =
                 PrimaryInfo.NONE.withSnapshots(snapshots).withInfo(new RedisInfoReply(runId, keys, appendOnly));
-        return watch
-                .look(
+        return detector
+                .check(
                         new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())),
-                        Map.of(scene.offered().orElseThrow(), facts),
+                        Map.of(scene.offered().orElseThrow(), info),
                         scene.now())
                 .stream()
                 .map(Event::name)
@@ -39,7 +39,7 @@ class RedisDataLossDetectorTest {
         look("a", 1_000);
 
         assertThat(look("b", 990)).containsExactly("primary_restarted");
-        assertThat(watch.losses()).isEmpty();
+        assertThat(detector.losses()).isEmpty();
         assertThat(look("c", 3)).containsExactly("primary_lost_data");
         assertThat(look("c", 3)).isEmpty();
     }
@@ -51,10 +51,10 @@ class RedisDataLossDetectorTest {
 
         scene.clockSet(3_599);
         look("b", 0);
-        assertThat(watch.losses()).hasSize(1);
+        assertThat(detector.losses()).hasSize(1);
         scene.clockSet(2);
         look("b", 0);
-        assertThat(watch.losses()).isEmpty();
+        assertThat(detector.losses()).isEmpty();
     }
 
     @Test

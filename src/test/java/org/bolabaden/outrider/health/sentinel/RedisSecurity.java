@@ -33,9 +33,9 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
     }
 
     /** PEM files: the authority, and a certificate by it for localhost and 127.0.0.1 with its key. */
-    public record Tls(Path authority, Path certificate, Path key) {
+    public record Tls(Path ca, Path certificate, Path key) {
         SSLContext trust() throws IOException {
-            try (InputStream in = Files.newInputStream(authority)) {
+            try (InputStream in = Files.newInputStream(ca)) {
                 KeyStore store = KeyStore.getInstance("PKCS12");
                 store.load(null, null);
                 store.setCertificateEntry(
@@ -138,7 +138,7 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
             lines.addAll(List.of(
                     "port 0",
                     "tls-port " + port,
-                    "tls-ca-cert-file " + tls.get().authority(),
+                    "tls-ca-cert-file " + tls.get().ca(),
                     "tls-cert-file " + tls.get().certificate(),
                     "tls-key-file " + tls.get().key(),
                     "tls-auth-clients no",

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
-import org.bolabaden.outrider.health.followed.HaproxyServerReport.Answer;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport.Outcome;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport.State;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,12 +27,12 @@ class PrimaryStandbyServiceDetectorTest {
                 .service("db");
     }
 
-    private static HaproxyServerReport report(Answer response) {
+    private static HaproxyServerReport report(Outcome response) {
         return new HaproxyServerReport(
-                response.fails() ? State.DOWN : State.UP, response, HaproxyServerReport.Question.PERHAPS_ROLE, "");
+                response.fails() ? State.DOWN : State.UP, response, HaproxyServerReport.Purpose.PERHAPS_ROLE, "");
     }
 
-    private boolean isByRoleAfter(int second, Answer first, Answer other) {
+    private boolean isByRoleAfter(int second, Outcome first, Outcome other) {
         Backend last = service.backends().getLast();
         pools.observe(
                 List.of(service),
@@ -43,19 +43,19 @@ class PrimaryStandbyServiceDetectorTest {
 
     @Test
     void aMemberThatFallsOutOfAPoolIsNoStandby() {
-        isByRoleAfter(0, Answer.PASSED, Answer.PASSED);
-        assertThat(isByRoleAfter(1, Answer.PASSED, Answer.DECLINED)).isFalse();
+        isByRoleAfter(0, Outcome.PASSED, Outcome.PASSED);
+        assertThat(isByRoleAfter(1, Outcome.PASSED, Outcome.DECLINED)).isFalse();
     }
 
     @Test
     void aDeadServerProvesNoRoles() {
-        assertThat(isByRoleAfter(0, Answer.PASSED, Answer.NO_CONNECTION)).isFalse();
+        assertThat(isByRoleAfter(0, Outcome.PASSED, Outcome.NO_CONNECTION)).isFalse();
     }
 
     @Test
     void rolesOutlastASwitchoverButNotAPoolThatHasHealed() {
-        assertThat(isByRoleAfter(0, Answer.PASSED, Answer.DECLINED)).isTrue();
-        assertThat(isByRoleAfter(100, Answer.PASSED, Answer.PASSED)).isTrue();
-        assertThat(isByRoleAfter(131, Answer.PASSED, Answer.PASSED)).isFalse();
+        assertThat(isByRoleAfter(0, Outcome.PASSED, Outcome.DECLINED)).isTrue();
+        assertThat(isByRoleAfter(100, Outcome.PASSED, Outcome.PASSED)).isTrue();
+        assertThat(isByRoleAfter(131, Outcome.PASSED, Outcome.PASSED)).isFalse();
     }
 }

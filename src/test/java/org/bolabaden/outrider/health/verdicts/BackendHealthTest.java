@@ -20,7 +20,7 @@ class BackendHealthTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final String SERVED = "10.0.0.99";
     private static final String CHECKED = "10.0.0.2";
-    private static final Rules GUARDED =
+    private static final Rules WITH_ISOLATION_GUARD =
             new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, NeverPassedCheckPolicy.FULL);
 
     private static Instant at(long seconds) {
@@ -38,7 +38,8 @@ class BackendHealthTest {
     }
 
     private static BackendHealth after(BackendHealth health, Kind failure, long seconds) {
-        return health.after(result(failure, ProbeResultDetails.NOTHING, at(seconds)), at(seconds), GUARDED);
+        return health.after(
+                result(failure, ProbeResultDetails.NOTHING, at(seconds)), at(seconds), WITH_ISOLATION_GUARD);
     }
 
     private static BackendHealth up() {
@@ -83,7 +84,7 @@ class BackendHealthTest {
             assertThat(verdict.doubtful()).isFalse();
         }
         BackendHealth refused = after(after(up(), Kind.REFUSED, 1), Kind.REFUSED, 2);
-        assertThat(refused.after(forbidden, at(3), GUARDED).verdict())
+        assertThat(refused.after(forbidden, at(3), WITH_ISOLATION_GUARD).verdict())
                 .as("one that is down already")
                 .isNotEqualTo(refused.verdict())
                 .returns(true, BackendVerdict::isForbidden);
@@ -98,7 +99,7 @@ class BackendHealthTest {
     @Test
     void theLastCheckTellsUntilWhenTheCertificateIsValid() {
         ProbeResultDetails certificate = new ProbeResultDetails(Optional.of(at(99)), Optional.empty(), false);
-        BackendHealth seen = up().after(result(null, certificate, at(1)), at(1), GUARDED);
+        BackendHealth seen = up().after(result(null, certificate, at(1)), at(1), WITH_ISOLATION_GUARD);
 
         assertThat(seen.certificateExpiry()).contains(at(99));
         assertThat(after(seen, null, 2).certificateExpiry()).isEmpty();
@@ -137,7 +138,7 @@ class BackendHealthTest {
                 Optional.of(new InetSocketAddress(InetAddress.ofLiteral("10.0.0.3"), 80)),
                 0);
 
-        BackendHealth moved = suspected(up()).after(elsewhere, at(3), GUARDED);
+        BackendHealth moved = suspected(up()).after(elsewhere, at(3), WITH_ISOLATION_GUARD);
 
         assertThat(moved.verdict().address()).contains(InetAddress.ofLiteral("10.0.0.3"));
     }
@@ -149,16 +150,18 @@ class BackendHealthTest {
         BackendHealth silent = after(up(), Kind.CONNECT_TIMEOUT, 1);
         assertThat(silent.failedWithoutEvidence()).isTrue();
 
-        assertThat(silent.heard(answered(at(0)), at(1), GUARDED).failedWithoutEvidence())
+        assertThat(silent.afterEvidence(answered(at(0)), at(1), WITH_ISOLATION_GUARD)
+                        .failedWithoutEvidence())
                 .as("asked before it fell silent")
                 .isTrue();
-        assertThat(silent.heard(answered(at(1)), at(1), GUARDED).failedWithoutEvidence())
+        assertThat(silent.afterEvidence(answered(at(1)), at(1), WITH_ISOLATION_GUARD)
+                        .failedWithoutEvidence())
                 .isFalse();
     }
 
     @Test
     void anAnswerAtOnceTakesASuspectedBackendDown() {
-        BackendHealth down = suspected(up()).heard(answered(at(1)), at(2), GUARDED);
+        BackendHealth down = suspected(up()).afterEvidence(answered(at(1)), at(2), WITH_ISOLATION_GUARD);
 
         assertThat(down.state()).isEqualTo(new State.Down());
         assertThat(down.verdict().status()).isEqualTo(Status.DOWN);
@@ -169,7 +172,7 @@ class BackendHealthTest {
     void anAnswerToALateQuestionClearsASuspectedBackend() {
         BackendHealth before = up();
 
-        BackendHealth cleared = suspected(before).heard(answered(at(9)), at(9), GUARDED);
+        BackendHealth cleared = suspected(before).afterEvidence(answered(at(9)), at(9), WITH_ISOLATION_GUARD);
 
         assertThat(cleared.state()).isEqualTo(new State.Up());
         assertThat(cleared.verdict()).isEqualTo(before.verdict());
@@ -181,6 +184,6 @@ class BackendHealthTest {
         ProbeResult login =
                 new ProbeResult(at(1), new ProbeResult.Timings(0, 0, 0, 0, 0), Optional.empty(), Optional.empty(), 401);
 
-        assertThat(up().after(login, at(1), GUARDED).answer()).isEqualTo(401);
+        assertThat(up().after(login, at(1), WITH_ISOLATION_GUARD).lastStatus()).isEqualTo(401);
     }
 }

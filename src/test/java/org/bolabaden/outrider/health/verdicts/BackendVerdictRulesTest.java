@@ -22,7 +22,7 @@ class BackendVerdictRulesTest {
     private static final InetAddress ADDRESS = InetAddress.ofLiteral("10.0.0.2");
     private static final Rules PLAIN =
             new Rules(new RiseFallThresholds(3, 2), Optional.empty(), false, NeverPassedCheckPolicy.FULL);
-    private static final Rules GUARDED =
+    private static final Rules WITH_ISOLATION_GUARD =
             new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, NeverPassedCheckPolicy.FULL);
     private static final Rules DAMPED = new Rules(
             new RiseFallThresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, NeverPassedCheckPolicy.FULL);
@@ -170,7 +170,7 @@ class BackendVerdictRulesTest {
     }
 
     @Test
-    void aBackendThatFailsWhileItIsHeldIsNoNewsAndIsNotCounted() {
+    void aBackendThatFailsWhileItIsHeldIsNoEventAndIsNotCounted() {
         BackendHealth held = passed(fallenTwice(), 0, DAMPED);
 
         BackendHealth down = failed(held, Kind.REFUSED, 1, DAMPED);
@@ -181,8 +181,12 @@ class BackendVerdictRulesTest {
 
     @Test
     void aSuspectedBackendIsUpSinceWhenItWasAndTheReasonSaysWhyItIsHeld() {
-        BackendHealth health = passed(unknown(), 0, GUARDED);
-        health = failed(failed(health, Kind.CONNECT_TIMEOUT, 1, GUARDED), Kind.CONNECT_TIMEOUT, 2, GUARDED);
+        BackendHealth health = passed(unknown(), 0, WITH_ISOLATION_GUARD);
+        health = failed(
+                failed(health, Kind.CONNECT_TIMEOUT, 1, WITH_ISOLATION_GUARD),
+                Kind.CONNECT_TIMEOUT,
+                2,
+                WITH_ISOLATION_GUARD);
 
         assertThat(health.state()).isEqualTo(new State.Suspected());
         assertThat(health.verdict().since()).isEqualTo(at(0));
@@ -194,19 +198,27 @@ class BackendVerdictRulesTest {
 
     @Test
     void aSuspicionIsToldOnceHoweverManyChecksFollow() {
-        BackendHealth health = passed(unknown(), 0, GUARDED);
-        health = failed(failed(health, Kind.CONNECT_TIMEOUT, 1, GUARDED), Kind.CONNECT_TIMEOUT, 2, GUARDED);
+        BackendHealth health = passed(unknown(), 0, WITH_ISOLATION_GUARD);
+        health = failed(
+                failed(health, Kind.CONNECT_TIMEOUT, 1, WITH_ISOLATION_GUARD),
+                Kind.CONNECT_TIMEOUT,
+                2,
+                WITH_ISOLATION_GUARD);
 
-        assertThat(failed(health, Kind.UNREACHABLE, 3, GUARDED).verdict()).isSameAs(health.verdict());
+        assertThat(failed(health, Kind.UNREACHABLE, 3, WITH_ISOLATION_GUARD).verdict())
+                .isSameAs(health.verdict());
     }
 
     @Test
     void aSuspectedBackendThatAnswersIsWhatItWas() {
-        BackendHealth before = passed(unknown(), 0, GUARDED);
-        BackendHealth health =
-                failed(failed(before, Kind.CONNECT_TIMEOUT, 1, GUARDED), Kind.CONNECT_TIMEOUT, 2, GUARDED);
+        BackendHealth before = passed(unknown(), 0, WITH_ISOLATION_GUARD);
+        BackendHealth health = failed(
+                failed(before, Kind.CONNECT_TIMEOUT, 1, WITH_ISOLATION_GUARD),
+                Kind.CONNECT_TIMEOUT,
+                2,
+                WITH_ISOLATION_GUARD);
 
-        BackendHealth cleared = passed(health, 3, GUARDED);
+        BackendHealth cleared = passed(health, 3, WITH_ISOLATION_GUARD);
 
         assertThat(cleared.state()).isEqualTo(new State.Up());
         assertThat(cleared.verdict()).isEqualTo(before.verdict());
@@ -215,10 +227,15 @@ class BackendVerdictRulesTest {
 
     @Test
     void aSuspectedBackendThatRefusesIsDownByItsOwnWord() {
-        BackendHealth health = passed(unknown(), 0, GUARDED);
-        health = failed(failed(health, Kind.CONNECT_TIMEOUT, 1, GUARDED), Kind.CONNECT_TIMEOUT, 2, GUARDED);
+        BackendHealth health = passed(unknown(), 0, WITH_ISOLATION_GUARD);
+        health = failed(
+                failed(health, Kind.CONNECT_TIMEOUT, 1, WITH_ISOLATION_GUARD),
+                Kind.CONNECT_TIMEOUT,
+                2,
+                WITH_ISOLATION_GUARD);
 
-        BackendVerdict verdict = failed(health, Kind.REFUSED, 3, GUARDED).verdict();
+        BackendVerdict verdict =
+                failed(health, Kind.REFUSED, 3, WITH_ISOLATION_GUARD).verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
         assertThat(verdict.reason()).isEqualTo("2 checks in a row failed, the last: refused");

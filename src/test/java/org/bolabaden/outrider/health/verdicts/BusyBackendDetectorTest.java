@@ -30,7 +30,7 @@ class BusyBackendDetectorTest implements BusyBackendProber {
     private final CompletableFuture<Boolean> patientCheck = new CompletableFuture<>();
     private Instant now = Instant.parse("2027-01-01T10:00:00Z");
     private final HealthTracker tracker = new HealthTracker(
-            HealthTracker.Judgement.of(NodeSettings.HealthChecks.DEFAULT),
+            HealthTracker.Settings.of(NodeSettings.HealthChecks.DEFAULT),
             () -> now,
             () -> 0.5,
             _ -> {},

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,20 +37,20 @@ class FlapDampingSimulationTest {
     private final class Run {
         private final Random random;
         private final Tally tally = new Tally();
-        private final HealthTracker board;
+        private final HealthTracker tracker;
         private double now;
 
         Run(long seed) {
             random = new Random(seed);
-            board = new HealthTracker(
-                    Judgement.of(HealthChecks.DEFAULT),
+            tracker = new HealthTracker(
+                    Settings.of(HealthChecks.DEFAULT),
                     () -> START.plusNanos((long) (now * 1e9)),
                     random::nextDouble,
                     tally::count,
                     new NobodyElsewhere(),
                     ReducedCheckFrequencyPolicy.CLOSE,
                     BusyBackendProber.NONE);
-            board.replace(List.of(backend));
+            tracker.replace(List.of(backend));
         }
 
         /** Checks it at its pace for so many seconds; the predicate says at each time whether the check passes. */
@@ -60,7 +60,7 @@ class FlapDampingSimulationTest {
                 double began = now;
                 boolean passed = passes.test(began);
                 now += passed ? 0.001 : TIMEOUT;
-                Duration delay = board.onResult(backend, result(passed));
+                Duration delay = tracker.onResult(backend, result(passed));
                 now = Math.max(now, began + delay.toNanos() / 1e9);
             }
             return this;
@@ -76,7 +76,7 @@ class FlapDampingSimulationTest {
         }
 
         Status status() {
-            return board.verdicts().get(backend.id()).status();
+            return tracker.verdicts().get(backend.id()).status();
         }
     }
 
@@ -109,7 +109,7 @@ class FlapDampingSimulationTest {
         run.during(600, at -> (int) ((at - 30) / 5) % 2 == 1);
 
         assertThat(run.tally.outOfService).isEqualTo(2);
-        assertThat(run.board.of(backend.id()).orElseThrow().flap().heldDown()).isTrue();
+        assertThat(run.tracker.of(backend.id()).orElseThrow().flap().heldDown()).isTrue();
     }
 
     @Test

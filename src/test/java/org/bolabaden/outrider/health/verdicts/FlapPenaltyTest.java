@@ -108,10 +108,10 @@ class FlapPenaltyTest {
             flap = flap.after(moment.step(), now, Optional.of(RULES));
             assertThat(flap.penalty(now)).isBetween(0.0, (double) RULES.ceiling());
         }
-        Instant over = now.plus(RULES.longestHold()).plusMillis(1);
+        Instant over = now.plus(RULES.maxHold()).plusMillis(1);
 
         assertThat(flap.after(Step.NONE, over, Optional.of(RULES)).heldDown()).isFalse();
-        assertThat(RULES.longestHold()).isBetween(Duration.ofSeconds(127), Duration.ofSeconds(128));
+        assertThat(RULES.maxHold()).isBetween(Duration.ofSeconds(127), Duration.ofSeconds(128));
     }
 
     @Property

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,8 @@ class HealthEventsTest {
     private final List<Event> told = new ArrayList<>();
     private final HealthEvents events = new HealthEvents();
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
-    private final HealthTracker board = new HealthTracker(
-            Judgement.of(HealthChecks.DEFAULT),
+    private final HealthTracker tracker = new HealthTracker(
+            Settings.of(HealthChecks.DEFAULT),
             () -> now,
             () -> 0.5,
             change -> events.of(change).ifPresent(told::add),
@@ -36,7 +36,7 @@ class HealthEventsTest {
             BusyBackendProber.NONE);
 
     HealthEventsTest() {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
         checks(1, true);
         told.clear();
     }
@@ -51,7 +51,7 @@ class HealthEventsTest {
     /** One check; returns when the next one is due. */
     private Duration check(Optional<FailureReason.Kind> failure) {
         now = now.plusMillis(500);
-        return board.onResult(
+        return tracker.onResult(
                 BACKEND,
                 new ProbeResult(
                         now,

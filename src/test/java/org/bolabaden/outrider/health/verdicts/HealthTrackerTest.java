@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HealthTrackerTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
     private static final Backend BACKEND = peer("redis", "node2", 6379);
-    private static final Judgement JUDGEMENT = new Judgement(
+    private static final Settings JUDGEMENT = new Settings(
             new RiseFallThresholds(3, 2),
             new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
             Optional.empty(),
@@ -37,7 +37,7 @@ class HealthTrackerTest {
 
     private final List<BackendVerdictChange> changes = new ArrayList<>();
     private Optional<Duration> pace = Optional.empty();
-    private final HealthTracker board = new HealthTracker(
+    private final HealthTracker tracker = new HealthTracker(
             JUDGEMENT,
             InstantSource.fixed(NOW),
             () -> 0.5,
@@ -53,17 +53,18 @@ class HealthTrackerTest {
     }
 
     private Duration passed() {
-        return board.onResult(BACKEND, result(Optional.empty(), "10.0.0.2"));
+        return tracker.onResult(BACKEND, result(Optional.empty(), "10.0.0.2"));
     }
 
     private Duration refused() {
-        return board.onResult(BACKEND, result(Optional.of(new FailureReason(FailureReason.Kind.REFUSED)), "10.0.0.2"));
+        return tracker.onResult(
+                BACKEND, result(Optional.of(new FailureReason(FailureReason.Kind.REFUSED)), "10.0.0.2"));
     }
 
     @Test
     void aVerdictTellsItsRuleItsEvidenceAndSinceWhen() {
-        board.replace(List.of(BACKEND));
-        board.adopt(SERVING);
+        tracker.replace(List.of(BACKEND));
+        tracker.adopt(SERVING);
         passed();
         changes.clear();
         refused();
@@ -72,7 +73,7 @@ class HealthTrackerTest {
 
         refused();
 
-        BackendVerdict verdict = board.verdicts().get(BACKEND.id());
+        BackendVerdict verdict = tracker.verdicts().get(BACKEND.id());
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
         assertThat(verdict.reason()).isEqualTo("3 checks in a row failed, the last: refused");
         assertThat(verdict.since()).isEqualTo(NOW);
@@ -85,31 +86,31 @@ class HealthTrackerTest {
     @Test
     void theSummaryIsMadeAgainOnlyAfterAChange() {
         Registry registry = TestBackends.registry(TestBackends.service(BACKEND));
-        board.replace(List.of(BACKEND));
-        assertThat(board.summary(registry))
+        tracker.replace(List.of(BACKEND));
+        assertThat(tracker.summary(registry))
                 .isEqualTo(new AllBackendsHealthSummary(1, Map.of(BACKEND.id(), Status.UNVERIFIED)));
 
-        board.adopt(SERVING);
-        assertThat(board.summary(registry).notUp()).isEmpty();
+        tracker.adopt(SERVING);
+        assertThat(tracker.summary(registry).notUp()).isEmpty();
 
         passed();
-        AllBackendsHealthSummary quiet = board.summary(registry);
+        AllBackendsHealthSummary quiet = tracker.summary(registry);
         passed();
-        assertThat(board.summary(registry)).isSameAs(quiet);
+        assertThat(tracker.summary(registry)).isSameAs(quiet);
 
         refused();
         refused();
         refused();
-        assertThat(board.summary(registry).notUp()).isEqualTo(Map.of(BACKEND.id(), Status.DOWN));
+        assertThat(tracker.summary(registry).notUp()).isEqualTo(Map.of(BACKEND.id(), Status.DOWN));
 
-        board.replace(List.of());
-        assertThat(board.summary(registry).notUp()).isEqualTo(Map.of(BACKEND.id(), Status.UNVERIFIED));
-        assertThat(board.summary(Registry.EMPTY)).isEqualTo(new AllBackendsHealthSummary(0, Map.of()));
+        tracker.replace(List.of());
+        assertThat(tracker.summary(registry).notUp()).isEqualTo(Map.of(BACKEND.id(), Status.UNVERIFIED));
+        assertThat(tracker.summary(Registry.EMPTY)).isEqualTo(new AllBackendsHealthSummary(0, Map.of()));
     }
 
     @Test
     void everyEdgeIsToldOnceAndCounted() {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
         passed();
         passed();
         refused();
@@ -122,16 +123,16 @@ class HealthTrackerTest {
         assertThat(changes)
                 .extracting(change -> change.after().status())
                 .containsExactly(Status.UP, Status.DOWN, Status.UP);
-        assertThat(board.snapshot().get(BACKEND.id()).transitions()).isEqualTo(new BackendHealth.Transitions(2, 1));
+        assertThat(tracker.snapshot().get(BACKEND.id()).transitions()).isEqualTo(new BackendHealth.Transitions(2, 1));
     }
 
     @Test
-    void anotherAddressIsNewsEvenWhenTheVerdictStays() {
-        board.replace(List.of(BACKEND));
+    void anotherAddressIsAChangeEvenWhenTheVerdictStays() {
+        tracker.replace(List.of(BACKEND));
         passed();
         changes.clear();
 
-        board.onResult(BACKEND, result(Optional.empty(), "10.0.0.99"));
+        tracker.onResult(BACKEND, result(Optional.empty(), "10.0.0.99"));
 
         assertThat(changes).hasSize(1);
         assertThat(changes.getFirst().after().address().orElseThrow().getHostAddress())
@@ -140,7 +141,7 @@ class HealthTrackerTest {
 
     @Test
     void theNextCheckComesSoonOnlyWhileItIsUndecided() {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
 
         assertThat(passed()).isEqualTo(Duration.ofSeconds(2));
         assertThat(refused()).isEqualTo(Duration.ofMillis(125));
@@ -151,86 +152,86 @@ class HealthTrackerTest {
     @Test
     void whatIsKnownOfABackendThatStaysIsKeptAndOfOneThatGoesForgotten() {
         Backend other = peer("redis", "node3", 6379);
-        board.replace(List.of(BACKEND, other));
+        tracker.replace(List.of(BACKEND, other));
         passed();
 
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
 
-        assertThat(board.snapshot()).containsOnlyKeys(BACKEND.id());
-        assertThat(board.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.UP);
-        board.onResult(other, result(Optional.empty(), "10.0.0.3"));
-        assertThat(board.snapshot()).containsOnlyKeys(BACKEND.id());
+        assertThat(tracker.snapshot()).containsOnlyKeys(BACKEND.id());
+        assertThat(tracker.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.UP);
+        tracker.onResult(other, result(Optional.empty(), "10.0.0.3"));
+        assertThat(tracker.snapshot()).containsOnlyKeys(BACKEND.id());
     }
 
     @Test
     void otherThresholdsCountFromTheNextCheckOn() {
-        board.replace(List.of(BACKEND));
-        board.adopt(SERVING);
-        board.configure(new Judgement(new RiseFallThresholds(1, 1), JUDGEMENT.cadence(), Optional.empty(), true));
+        tracker.replace(List.of(BACKEND));
+        tracker.adopt(SERVING);
+        tracker.configure(new Settings(new RiseFallThresholds(1, 1), JUDGEMENT.interval(), Optional.empty(), true));
 
         refused();
 
-        assertThat(board.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.DOWN);
+        assertThat(tracker.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.DOWN);
     }
 
     @Test
     void whatServedBeforeUsStaysUntilItsChecksHaveFailedAsOftenAsAnyOther() {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
 
-        assertThat(board.adopt(SERVING)).isTrue();
+        assertThat(tracker.adopt(SERVING)).isTrue();
         refused();
         refused();
 
-        BackendVerdict kept = board.verdicts().get(BACKEND.id());
+        BackendVerdict kept = tracker.verdicts().get(BACKEND.id());
         assertThat(kept.up()).isTrue();
         assertThat(kept.adopted()).isTrue();
         assertThat(kept.reason()).isEqualTo("it was serving when Outrider started");
         refused();
-        assertThat(board.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.DOWN);
+        assertThat(tracker.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.DOWN);
     }
 
     @Test
     void aPassedCheckTurnsWhatWasAdoptedIntoAJudgementOfOurOwn() {
-        board.replace(List.of(BACKEND));
-        board.adopt(SERVING);
+        tracker.replace(List.of(BACKEND));
+        tracker.adopt(SERVING);
 
         passed();
 
-        assertThat(board.verdicts().get(BACKEND.id()).adopted()).isFalse();
+        assertThat(tracker.verdicts().get(BACKEND.id()).adopted()).isFalse();
         assertThat(changes).as("the plan depends on it").hasSize(1);
     }
 
     @Test
     void aVerdictIsNotOverturnedByWhatHaproxyServes() {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
         refused();
 
-        assertThat(board.adopt(SERVING)).isFalse();
-        assertThat(board.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.DOWN);
+        assertThat(tracker.adopt(SERVING)).isFalse();
+        assertThat(tracker.verdicts().get(BACKEND.id()).status()).isEqualTo(Status.DOWN);
     }
 
     @Test
     void whatTheRegistryDoesNotListIsNotAdopted() {
-        assertThat(board.adopt(SERVING)).isFalse();
-        assertThat(board.snapshot()).isEmpty();
+        assertThat(tracker.adopt(SERVING)).isFalse();
+        assertThat(tracker.snapshot()).isEmpty();
     }
 
     @Test
     void sessionsStayWhereTheyGoUntilACheckHasPassedElsewhere() {
-        board.replace(List.of(BACKEND));
-        board.adopt(Map.of(BACKEND.id(), InetAddress.ofLiteral("10.0.0.99")));
+        tracker.replace(List.of(BACKEND));
+        tracker.adopt(Map.of(BACKEND.id(), InetAddress.ofLiteral("10.0.0.99")));
 
         refused();
-        assertThat(board.verdicts().get(BACKEND.id()).address()).contains(InetAddress.ofLiteral("10.0.0.99"));
+        assertThat(tracker.verdicts().get(BACKEND.id()).address()).contains(InetAddress.ofLiteral("10.0.0.99"));
 
         passed();
-        assertThat(board.verdicts().get(BACKEND.id()).address()).contains(InetAddress.ofLiteral("10.0.0.2"));
+        assertThat(tracker.verdicts().get(BACKEND.id()).address()).contains(InetAddress.ofLiteral("10.0.0.2"));
     }
 
     @Test
     void whatOthersObserveIsCheckedSeldomWhileNothingSpeaksAgainstTheVerdict() {
         Duration seldom = Duration.ofSeconds(30);
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
         pace = Optional.of(seldom);
 
         assertThat(passed()).as("up").isEqualTo(seldom);
@@ -254,23 +255,23 @@ class HealthTrackerTest {
 
     @Test
     void theLastCheckOfAHangingBackendDoesNotWaitForTheOneBefore() {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
         passed();
 
-        assertThat(board.onResult(BACKEND, timedOut(NOW))).hasMillis(250);
-        assertThat(board.oneMore(BACKEND, timedOut(NOW))).contains(Duration.ofMillis(250));
-        board.onResult(BACKEND, timedOut(NOW));
-        assertThat(board.oneMore(BACKEND, timedOut(NOW))).isEmpty();
+        assertThat(tracker.onResult(BACKEND, timedOut(NOW))).hasMillis(250);
+        assertThat(tracker.extraCheck(BACKEND, timedOut(NOW))).contains(Duration.ofMillis(250));
+        tracker.onResult(BACKEND, timedOut(NOW));
+        assertThat(tracker.extraCheck(BACKEND, timedOut(NOW))).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"250, false", "500, true", "3600000, true"})
     void aTimeoutDoesNotCountWhenALaterCheckPassedMeanwhile(long millisBefore, boolean counts) {
-        board.replace(List.of(BACKEND));
+        tracker.replace(List.of(BACKEND));
         passed();
 
-        board.onResult(BACKEND, timedOut(NOW.minusMillis(millisBefore)));
+        tracker.onResult(BACKEND, timedOut(NOW.minusMillis(millisBefore)));
 
-        assertThat(board.snapshot().get(BACKEND.id()).state().undecided()).isEqualTo(counts);
+        assertThat(tracker.snapshot().get(BACKEND.id()).state().undecided()).isEqualTo(counts);
     }
 }

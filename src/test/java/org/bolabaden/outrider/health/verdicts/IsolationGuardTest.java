@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.settings.HealthCheckDampingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.junit.jupiter.api.Test;
 
 class IsolationGuardTest {
@@ -31,12 +31,12 @@ class IsolationGuardTest {
         return backends;
     }
 
-    private static Judgement judgement(int fall, boolean guarded) {
-        return new Judgement(new RiseFallThresholds(fall, 2), CADENCE, Optional.empty(), guarded);
+    private static Settings judgement(int fall, boolean guarded) {
+        return new Settings(new RiseFallThresholds(fall, 2), CADENCE, Optional.empty(), guarded);
     }
 
     private static Status status(SimulatedNetwork network, Backend backend) {
-        return network.board.verdicts().get(backend.id()).status();
+        return network.tracker.verdicts().get(backend.id()).status();
     }
 
     @Property(tries = 300)
@@ -58,7 +58,7 @@ class IsolationGuardTest {
         network.run(5);
 
         assertThat(network.changes).isEmpty();
-        assertThat(network.board.isolation()).isEmpty();
+        assertThat(network.tracker.isolation()).isEmpty();
         assertThat(network.events.stream().filter(event -> event.startsWith("isolated")))
                 .hasSizeLessThanOrEqualTo(1);
     }
@@ -79,7 +79,7 @@ class IsolationGuardTest {
         assertThat(guarded).isLessThanOrEqualTo(unguarded + request + 1e-6);
     }
 
-    private static double deathIsFound(long seed, int hosts, Judgement judgement, double roundTrip) {
+    private static double deathIsFound(long seed, int hosts, Settings judgement, double roundTrip) {
         // The jitter of the others must not depend on who was asked: each has its own place in the sequence, so both
         // runs
         // are compared by how long after its first failure the dead one is out.
@@ -90,7 +90,7 @@ class IsolationGuardTest {
         double failing = -1;
         while (network.changes.isEmpty() && network.now() < 30) {
             network.run(0.001);
-            boolean failed = network.board.snapshot().values().stream()
+            boolean failed = network.tracker.snapshot().values().stream()
                     .anyMatch(health ->
                             health.last().filter(last -> !last.passed()).isPresent());
             failing = failed && failing < 0 ? network.now() : failing;
@@ -148,10 +148,10 @@ class IsolationGuardTest {
         network.cut(false);
         network.run(10);
 
-        assertThat(network.board.isolation().orElseThrow().reason())
+        assertThat(network.tracker.isolation().orElseThrow().reason())
                 .isEqualTo("no other host answers (node0, node1, node2), nor any witness (node99):"
                         + " this node seems to be isolated; all remote backends keep their state");
-        assertThat(network.board.verdicts().values()).allSatisfy(verdict -> {
+        assertThat(network.tracker.verdicts().values()).allSatisfy(verdict -> {
             assertThat(verdict.up()).isTrue();
             assertThat(verdict.rule()).isEqualTo(HealthVerdictReason.ISOLATION);
             assertThat(verdict.evidence().checks()).isEqualTo(3);
@@ -163,14 +163,14 @@ class IsolationGuardTest {
     void whenItIsOverTheVerdictsAreWhatTheyWere() {
         SimulatedNetwork network = new SimulatedNetwork(1, nodes(3, 1));
         network.run(5);
-        var before = network.board.verdicts();
+        var before = network.tracker.verdicts();
         network.cut(true);
         network.run(60);
 
         network.heal();
         network.run(2);
 
-        assertThat(network.board.verdicts()).isEqualTo(before);
+        assertThat(network.tracker.verdicts()).isEqualTo(before);
         assertThat(network.events)
                 .hasSize(2)
                 .last()
@@ -258,7 +258,7 @@ class IsolationGuardTest {
         network.cut(false);
         network.run(10);
 
-        network.board.configure(judgement(3, false));
+        network.tracker.configure(judgement(3, false));
         network.run(3);
 
         assertThat(network.events)
@@ -275,15 +275,15 @@ class IsolationGuardTest {
         network.cut(false);
         network.run(10);
 
-        network.board.replace(List.of(peer("other", "127.0.0.1", 80)));
+        network.tracker.replace(List.of(peer("other", "127.0.0.1", 80)));
 
-        assertThat(network.board.isolation()).isEmpty();
+        assertThat(network.tracker.isolation()).isEmpty();
         assertThat(network.events).last().asString().contains("unreachable backends were removed from services.yaml");
     }
 
     @Test
     void theDefaultSettingsGuard() {
-        assertThat(Judgement.of(HealthChecks.DEFAULT).guarded()).isTrue();
+        assertThat(Settings.of(HealthChecks.DEFAULT).isolationGuard()).isTrue();
         assertThat(HealthCheckDampingSettings.DEFAULT.isolation()).isPresent();
     }
 }

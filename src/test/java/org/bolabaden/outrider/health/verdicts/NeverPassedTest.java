@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A check that has never passed does not take out a backend that answers. */
 class NeverPassedTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
-    private static final Judgement JUDGEMENT = new Judgement(
+    private static final Settings JUDGEMENT = new Settings(
             new RiseFallThresholds(3, 2),
             new CheckInterval(Duration.ofMillis(250), 0, Optional.empty()),
             Optional.empty(),
@@ -39,7 +39,7 @@ class NeverPassedTest {
     private static final Backend TWO = asked(peer("site", "node2", 80), "/");
 
     private final List<BackendVerdictChange> changes = new ArrayList<>();
-    private final HealthTracker board = new HealthTracker(
+    private final HealthTracker tracker = new HealthTracker(
             JUDGEMENT,
             InstantSource.fixed(NOW),
             () -> 0.5,
@@ -62,23 +62,23 @@ class NeverPassedTest {
                 backend.local(),
                 backend.weight(),
                 backend.url(),
-                backend.upstreamTls(),
+                backend.backendTls(),
                 check);
     }
 
     private void serving(Backend... backends) {
-        board.replace(List.of(backends));
+        tracker.replace(List.of(backends));
         Map<BackendId, InetAddress> where = new HashMap<>();
         for (Backend backend : backends) {
             where.put(backend.id(), InetAddress.ofLiteral("10.0.0.1"));
         }
-        board.adopt(where);
+        tracker.adopt(where);
     }
 
     private void result(Backend backend, Optional<FailureReason> failure, int times) {
         InetSocketAddress where = new InetSocketAddress(InetAddress.ofLiteral("10.0.0.1"), 80);
         for (int i = 0; i < times; i++) {
-            board.onResult(
+            tracker.onResult(
                     backend,
                     new ProbeResult(NOW, new ProbeResult.Timings(0, 1, 0, 0, 1), failure, Optional.of(where), 0));
         }
@@ -93,7 +93,7 @@ class NeverPassedTest {
     }
 
     private BackendVerdict verdict(Backend backend) {
-        return board.verdicts().get(backend.id());
+        return tracker.verdicts().get(backend.id());
     }
 
     @Test
@@ -142,15 +142,15 @@ class NeverPassedTest {
 
     @Test
     void anErrorInAChangedCheckTakesNobodyOut() {
-        board.replace(List.of(ONE));
+        tracker.replace(List.of(ONE));
         passes(ONE);
-        Backend mistaken = asked(ONE, "/helthz");
+        Backend misconfigured = asked(ONE, "/helthz");
 
-        board.replace(List.of(mistaken));
-        fails(mistaken, Kind.STATUS, 20);
+        tracker.replace(List.of(misconfigured));
+        fails(misconfigured, Kind.STATUS, 20);
         assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
 
-        board.replace(List.of(ONE));
+        tracker.replace(List.of(ONE));
         passes(ONE);
         fails(ONE, Kind.STATUS, 3);
         assertThat(verdict(ONE).status()).as("a check that had passed").isEqualTo(Status.DOWN);
@@ -158,20 +158,20 @@ class NeverPassedTest {
 
     @Test
     void whoWasDownBeforeACheckWasChangedStaysDown() {
-        board.replace(List.of(ONE));
+        tracker.replace(List.of(ONE));
         passes(ONE);
         fails(ONE, Kind.STATUS, 3);
-        Backend mistaken = asked(ONE, "/helthz");
+        Backend misconfigured = asked(ONE, "/helthz");
 
-        board.replace(List.of(mistaken));
-        fails(mistaken, Kind.STATUS, 5);
+        tracker.replace(List.of(misconfigured));
+        fails(misconfigured, Kind.STATUS, 5);
 
         assertThat(verdict(ONE).status()).isEqualTo(Status.DOWN);
     }
 
     @Test
     void whoNeverServedWaitsForAPassedCheck() {
-        board.replace(List.of(ONE));
+        tracker.replace(List.of(ONE));
 
         fails(ONE, Kind.STATUS, 5);
 
@@ -180,12 +180,12 @@ class NeverPassedTest {
 
     @Test
     void whatALateHaproxyServesIsTakenForServingUnlessNobodyIsThere() {
-        board.replace(List.of(ONE, TWO));
+        tracker.replace(List.of(ONE, TWO));
         fails(ONE, Kind.STATUS, 1);
         fails(TWO, Kind.REFUSED, 1);
 
         InetAddress where = InetAddress.ofLiteral("10.0.0.1");
-        assertThat(board.adopt(Map.of(ONE.id(), where, TWO.id(), where))).isTrue();
+        assertThat(tracker.adopt(Map.of(ONE.id(), where, TWO.id(), where))).isTrue();
 
         assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
         assertThat(verdict(TWO).status()).isEqualTo(Status.DOWN);

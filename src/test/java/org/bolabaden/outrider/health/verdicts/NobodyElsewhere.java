@@ -18,7 +18,7 @@ public record NobodyElsewhere() implements ReachabilityCheck {
     }
 
     @Override
-    public void ask() {}
+    public void probe() {}
 
     @Override
     public void isolated(SuspectedPartition isolation) {}

@@ -9,7 +9,7 @@ class NodeConnectivityStateTest {
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
     private static final Instant ENOUGH = NOW.plus(NodeConnectivityState.TIMEOUT);
     private static final NodeConnectivityState WORKING = new NodeConnectivityState.Working();
-    private static final NodeConnectivityState ASKING = new NodeConnectivityState.Asking(NOW);
+    private static final NodeConnectivityState ASKING = new NodeConnectivityState.Probing(NOW);
     private static final NodeConnectivityState ISOLATED = new NodeConnectivityState.Isolated(NOW);
 
     private static ReachabilityEvidence asked(Instant when) {

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 
 class NodeIsolationDetectorTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
-    private static final Rules GUARDED =
+    private static final Rules WITH_ISOLATION_GUARD =
             new Rules(new RiseFallThresholds(2, 2), Optional.empty(), true, NeverPassedCheckPolicy.FULL);
     private static final BackendId ONE = peer("redis", "node1", 6379).id();
     private static final BackendId OTHER = peer("redis", "node2", 6379).id();
 
     private final World world = new World();
-    private final NodeIsolationDetector watch = new NodeIsolationDetector(world);
+    private final NodeIsolationDetector detector = new NodeIsolationDetector(world);
     private Collection<String> hosts = List.of("node1", "node2");
 
     /** Remembers what it is asked and told. */
@@ -47,7 +47,7 @@ class NodeIsolationDetectorTest {
         }
 
         @Override
-        public void ask() {
+        public void probe() {
             questions++;
         }
 
@@ -76,15 +76,15 @@ class NodeIsolationDetectorTest {
     }
 
     private static BackendHealth up() {
-        return BackendHealth.unverified(START).after(result(null, START), START, GUARDED);
+        return BackendHealth.unverified(START).after(result(null, START), START, WITH_ISOLATION_GUARD);
     }
 
     private static BackendHealth silent() {
-        return up().after(result(Kind.CONNECT_TIMEOUT, START), START, GUARDED);
+        return up().after(result(Kind.CONNECT_TIMEOUT, START), START, WITH_ISOLATION_GUARD);
     }
 
     private static BackendHealth suspected() {
-        return silent().after(result(Kind.CONNECT_TIMEOUT, START), START, GUARDED);
+        return silent().after(result(Kind.CONNECT_TIMEOUT, START), START, WITH_ISOLATION_GUARD);
     }
 
     private static ReachabilityEvidence answered(double asked) {
@@ -92,38 +92,38 @@ class NodeIsolationDetectorTest {
     }
 
     private void judged(BackendId backend, BackendHealth health, double seconds) {
-        watch.judged(backend, health, at(seconds), () -> hosts);
+        detector.judged(backend, health, at(seconds), () -> hosts);
     }
 
     private void isolate() {
         judged(ONE, silent(), 0);
         judged(ONE, suspected(), 1);
-        assertThat(watch.isolation()).isPresent();
+        assertThat(detector.isolation()).isPresent();
     }
 
     @Test
     void evidenceIsWaitedForWhileABackendIsSilentAndWhileOthersAreAskedBecauseOfIt() {
-        assertThat(watch.waits()).isFalse();
+        assertThat(detector.waits()).isFalse();
 
         judged(ONE, silent(), 0);
-        assertThat(watch.waits()).isTrue();
+        assertThat(detector.waits()).isTrue();
 
         judged(ONE, up(), 1);
-        assertThat(watch.unheard()).isEmpty();
-        assertThat(watch.waits()).as("the answers are still to come").isTrue();
+        assertThat(detector.unheard()).isEmpty();
+        assertThat(detector.waits()).as("the answers are still to come").isTrue();
 
-        watch.onReachable(answered(1), at(1), id -> false);
-        assertThat(watch.waits()).isFalse();
+        detector.onReachable(answered(1), at(1), id -> false);
+        assertThat(detector.waits()).isFalse();
     }
 
     @Test
     void aBackendThatNobodyWasHeardSinceIsWaitedForAlthoughTheNodeIsConnected() {
         judged(ONE, silent(), 0);
 
-        watch.onReachable(answered(1), at(1), id -> true);
+        detector.onReachable(answered(1), at(1), id -> true);
 
-        assertThat(watch.unheard()).containsExactly(ONE);
-        assertThat(watch.waits()).isTrue();
+        assertThat(detector.unheard()).containsExactly(ONE);
+        assertThat(detector.waits()).isTrue();
     }
 
     @Test
@@ -131,10 +131,10 @@ class NodeIsolationDetectorTest {
         judged(ONE, silent(), 0);
         int before = world.questions;
 
-        watch.onReachable(answered(1), at(1), id -> true);
+        detector.onReachable(answered(1), at(1), id -> true);
         assertThat(world.questions).isEqualTo(before + 1);
 
-        watch.onReachable(answered(1), at(1), id -> false);
+        detector.onReachable(answered(1), at(1), id -> false);
         assertThat(world.questions).as("nobody is waited for").isEqualTo(before + 1);
     }
 
@@ -168,30 +168,30 @@ class NodeIsolationDetectorTest {
         judged(ONE, suspected(), 3);
         assertThat(world.told).hasSize(1);
 
-        watch.onReachable(answered(5), at(5), id -> false);
-        watch.onReachable(answered(6), at(6), id -> false);
+        detector.onReachable(answered(5), at(5), id -> false);
+        detector.onReachable(answered(6), at(6), id -> false);
 
         assertThat(world.told).hasSize(2).last().isEqualTo("over: node3 answers, after 5 s");
-        assertThat(watch.isolation()).isEmpty();
+        assertThat(detector.isolation()).isEmpty();
     }
 
     @Test
     void anAnswerToWhatWasAskedBeforeTheSilenceEndsNothing() {
         isolate();
 
-        watch.onReachable(answered(-1), at(5), id -> true);
+        detector.onReachable(answered(-1), at(5), id -> true);
 
-        assertThat(watch.isolation()).isPresent();
+        assertThat(detector.isolation()).isPresent();
     }
 
     @Test
     void turnedOffNobodyIsWaitedForAnyMore() {
         isolate();
 
-        watch.off(at(2));
+        detector.off(at(2));
 
-        assertThat(watch.unheard()).isEmpty();
-        assertThat(watch.waits()).isFalse();
+        assertThat(detector.unheard()).isEmpty();
+        assertThat(detector.waits()).isFalse();
         assertThat(world.told).last().isEqualTo("over: health_checks.isolation was turned off, after 2 s");
     }
 
@@ -200,11 +200,11 @@ class NodeIsolationDetectorTest {
         isolate();
         judged(OTHER, suspected(), 1);
 
-        watch.retain(Set.of(OTHER), at(2));
-        assertThat(watch.isolation()).isPresent();
+        detector.retain(Set.of(OTHER), at(2));
+        assertThat(detector.isolation()).isPresent();
 
-        watch.retain(Set.of(), at(3));
-        assertThat(watch.isolation()).isEmpty();
+        detector.retain(Set.of(), at(3));
+        assertThat(detector.isolation()).isEmpty();
     }
 
     @Test

@@ -61,6 +61,6 @@ class ReachabilityTargetsTest {
                         .mapToObj(i -> "{node: n" + i + ", url: 'http://10.9.0." + i + ":9180'}")
                         .toList());
 
-        assertThat(witnesses("peers: {list: [" + list + "]}")).hasSize(ReachabilityTargets.MAX);
+        assertThat(witnesses("peers: {list: [" + list + "]}")).hasSize(ReachabilityTargets.MAX_TARGETS);
     }
 }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 
 /**
  * A board, the backends that it judges and the network between, on a clock of its own: what happens next is taken from
@@ -32,7 +32,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
     private static final double TIMEOUT = 0.5;
     private static final double TOGETHER = 0.05;
 
-    final HealthTracker board;
+    final HealthTracker tracker;
     final List<BackendVerdictChange> changes = new ArrayList<>();
     final List<String> events = new ArrayList<>();
     private final Random random;
@@ -67,9 +67,9 @@ final class SimulatedNetwork implements ReachabilityCheck {
         }
     }
 
-    SimulatedNetwork(long seed, Judgement judgement, List<Backend> backends) {
+    SimulatedNetwork(long seed, Settings judgement, List<Backend> backends) {
         random = new Random(seed);
-        board = new HealthTracker(
+        tracker = new HealthTracker(
                 judgement,
                 () -> time(now),
                 random::nextDouble,
@@ -77,7 +77,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
                 this,
                 ReducedCheckFrequencyPolicy.CLOSE,
                 BusyBackendProber.NONE);
-        board.replace(backends);
+        tracker.replace(backends);
         backends.forEach(backend -> {
             Target target = new Target(backend);
             targets.put(backend.id(), target);
@@ -86,7 +86,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
     }
 
     SimulatedNetwork(long seed, List<Backend> backends) {
-        this(seed, Judgement.of(HealthChecks.DEFAULT), backends);
+        this(seed, Settings.of(HealthChecks.DEFAULT), backends);
     }
 
     private static Instant time(double seconds) {
@@ -156,7 +156,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
                 double began = now;
                 ask(target.backend.id().endpoint().host(), result -> {
                     target.underWay = false;
-                    Duration delay = board.onResult(target.backend, result);
+                    Duration delay = tracker.onResult(target.backend, result);
                     check(target, Math.max(now, began + delay.toNanos() / 1e9));
                 });
             }
@@ -204,7 +204,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
     }
 
     @Override
-    public void ask() {
+    public void probe() {
         if (!asking) {
             asking = true;
             at(Math.max(now, askedAt + TOGETHER), this::askNow);
@@ -214,14 +214,14 @@ final class SimulatedNetwork implements ReachabilityCheck {
     private void askNow() {
         asking = false;
         askedAt = now;
-        board.others().forEach(id -> {
+        tracker.others().forEach(id -> {
             Target target = targets.get(id);
             if (target != null && !target.underWay) {
                 check(target, now);
             }
         });
         witnesses.forEach(host -> ask(
-                host, result -> ReachabilityEvidence.of(host, result, time(now)).ifPresent(board::onReachable)));
+                host, result -> ReachabilityEvidence.of(host, result, time(now)).ifPresent(tracker::onReachable)));
     }
 
     @Override

@@ -18,7 +18,7 @@ class DrawnFarmsTest {
             .mapToObj(Result::of)
             .toList();
 
-    private record Result(long seed, Farm farm, double ratio, double unrest, double steering) {
+    private record Result(long seed, Farm farm, double ratio, double unrest, double adjustment) {
         static Result of(long seed) {
             Farm farm = Farm.drawn(seed);
             FarmRun managed = FarmRun.managed(farm, seed);
@@ -27,7 +27,7 @@ class DrawnFarmsTest {
                     farm,
                     managed.cost() / FarmRun.alone(farm, seed).cost(),
                     managed.unrest(),
-                    managed.steering());
+                    managed.adjustment());
         }
     }
 
@@ -55,7 +55,7 @@ class DrawnFarmsTest {
      * usual load.
      */
     @Test
-    void serversWithLimitsRefuseHardlyMoreThanWithoutSteering() {
+    void serversWithLimitsRefuseHardlyMoreThanWithoutAdjustment() {
         double[] added = RESULTS.stream()
                 .filter(result ->
                         result.farm().fault().servers() > 0 && result.farm().rate() < 200)
@@ -73,8 +73,8 @@ class DrawnFarmsTest {
     }
 
     /**
-     * Returns how much more of its requests the farm loses when its weights are adjusted. A small rise can hide in a large background of
-     * 404.
+     * Returns how much more of its requests the farm loses when its weights are adjusted. A small rise can hide in a
+     * large background of 404.
      */
     private static double addedLoss(Farm farm, long seed) {
         Refusals refusals = Refusals.drawn(farm, seed);
@@ -98,7 +98,7 @@ class DrawnFarmsTest {
                         && result.farm().workers() >= 4
                         && result.farm().load() < 0.6)
                 .isNotEmpty()
-                .allMatch(result -> result.steering() == 0);
+                .allMatch(result -> result.adjustment() == 0);
     }
 
     @Test
@@ -106,6 +106,6 @@ class DrawnFarmsTest {
         assertThat(RESULTS)
                 .filteredOn(result -> result.farm().rate() < 0.1)
                 .isNotEmpty()
-                .allMatch(result -> result.steering() == 0);
+                .allMatch(result -> result.adjustment() == 0);
     }
 }

@@ -156,7 +156,7 @@ public final class FarmRun {
     }
 
     /** Returns the share of the run in which any weight was lowered. */
-    double steering() {
+    double adjustment() {
         return moments.stream()
                 .mapToInt(moment -> moment.shares().lowered().isEmpty() ? 0 : 1)
                 .average()

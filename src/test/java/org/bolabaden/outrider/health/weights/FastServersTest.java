@@ -23,7 +23,7 @@ class FastServersTest {
     void aServerThatBecomesFasterCostsTheOthersNoWeight(int servers, int rate, double factor) {
         Farm farm = new Farm(servers, 50, rate, 0.15, 0.5, 1, false, new Farm.Fault(1, factor, 0, 30, 900), 900);
 
-        assertThat(FarmRun.managed(farm, 1).steering()).isZero();
+        assertThat(FarmRun.managed(farm, 1).adjustment()).isZero();
     }
 
     @Test

@@ -62,7 +62,7 @@ class RefusalGuardTest {
         "TOKEN_BUCKET, 2, 429, 1, 0.15",
         "TOKEN_BUCKET, 2, 503, 1, 0.15"
     })
-    void clientsGetHardlyMoreRefusalsThanWithoutSteering(
+    void clientsGetHardlyMoreRefusalsThanWithoutAdjustment(
             Limit limit, int servers, int status, double factor, double failing) {
         Farm farm = farm(factor, failing);
         Refusals refusals = limited(limit, servers, status);

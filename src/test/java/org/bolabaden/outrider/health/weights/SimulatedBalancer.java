@@ -37,11 +37,11 @@ final class SimulatedBalancer {
             id = TestBackends.peer("shop", "node" + number, 80).id();
         }
 
-        ServerTrafficSample news(boolean local, boolean tellsWaiting) {
+        ServerTrafficSample sample(boolean local, boolean tellsWaiting) {
             ResponseTimeMovingAverage now = new ResponseTimeMovingAverage(
                     responses, rejected, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
             ResponseTimes times = now.since(read, 0, 1);
-            ServerTrafficSample news = new ServerTrafficSample(
+            ServerTrafficSample sample = new ServerTrafficSample(
                     id,
                     100,
                     local,
@@ -55,7 +55,7 @@ final class SimulatedBalancer {
                     tellsWaiting ? open : 0);
             read = now;
             failed = 0;
-            return news;
+            return sample;
         }
     }
 
@@ -104,7 +104,7 @@ final class SimulatedBalancer {
         boolean prompt = elapsed.toSeconds() < 2;
         PoolWeightAdjustments before = decided;
         List<ServerTrafficSample> news = servers.stream()
-                .map(server -> server.news(firstIsLocal && server == servers.getFirst(), prompt))
+                .map(server -> server.sample(firstIsLocal && server == servers.getFirst(), prompt))
                 .toList();
         decided = controller.step(news, Set.of(), DEFAULTS, LocalQueueingEvidence.UNWATCHED, elapsed, Duration.ZERO);
         for (Server server : servers) {

@@ -105,7 +105,7 @@ class WeightControllerTest {
             requests.set(at, new Farm.Request(requests.get(at).at(), 25, 1, 0));
         }
 
-        assertThat(FarmRun.managed(farm, requests, false).steering()).isZero();
+        assertThat(FarmRun.managed(farm, requests, false).adjustment()).isZero();
     }
 
     @Test
@@ -221,7 +221,7 @@ class WeightControllerTest {
         for (int seed = 0; seed < 30; seed++) {
             Farm farm = new Farm(2 + seed % 10, 10, 4 + seed, 0.2, 1, 1, false, Farm.Fault.NONE, 200);
 
-            assertThat(FarmRun.managed(farm, seed).steering())
+            assertThat(FarmRun.managed(farm, seed).adjustment())
                     .as("seed %d", seed)
                     .isZero();
         }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
@@ -34,7 +34,7 @@ final class CertificateWorld implements AutoCloseable {
     final NamespaceSockets sockets;
     private final CertificateRound round;
     private final NameServers servers;
-    private final Authority authority;
+    private final PebbleCa authority;
     private final SSLSocketFactory clients;
 
     CertificateWorld(Path directory, CertificateRound round, int nodes) throws IOException {
@@ -46,7 +46,7 @@ final class CertificateWorld implements AutoCloseable {
         sockets = new NamespaceSockets(fleet.network().file(INTERNET));
         List<Integer> edges = IntStream.rangeClosed(11, 10 + nodes).boxed().toList();
         servers = new NameServers(fleet.network(), INTERNET, directory, new SituationZones(round, edges));
-        authority = new Authority(fleet.network(), INTERNET, directory, Duration.ofDays(90));
+        authority = new PebbleCa(fleet.network(), INTERNET, directory, Duration.ofDays(90));
         clients = SystemTrustManager.context(Optional.of(authority.root())).getSocketFactory();
         serveAStrangersPage(directory);
         for (int number = 1; number <= nodes; number++) {
@@ -132,7 +132,7 @@ final class CertificateWorld implements AutoCloseable {
      */
     private void giveTheHostsAuthorities(FleetNode node) throws IOException {
         node.write(HOSTS_BUNDLE.substring(1), Files.readString(authority.roots()));
-        node.write(IMAGES_BUNDLE.substring(1), Files.readString(fleet.pki().authority()));
+        node.write(IMAGES_BUNDLE.substring(1), Files.readString(fleet.pki().ca()));
         String volume = "volumes: [{type: bind, source: %s, target: %s, read_only: true}]"
                 .formatted(HOSTS_BUNDLE, IMAGES_BUNDLE);
         List.of("outrider", "traefik", "haproxy")

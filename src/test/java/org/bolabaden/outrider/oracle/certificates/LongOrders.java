@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Measures how long two installed nodes without {@code dns:} take to order by HTTP-01. */
 class LongOrders {
-    private static final String BUDGET = "the fleet has had 100 new certificates in a week";
+    private static final String RATE_LIMIT = "the fleet has had 100 new certificates in a week";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -91,7 +91,7 @@ class LongOrders {
     }
 
     @Test
-    void of103NewNamesEachIsIssuedOrNamesItsBudget() throws IOException {
+    void of103NewNamesEachIsIssuedOrNamesItsRateLimit() throws IOException {
         List<String> hosts = IntStream.range(0, 103)
                 .mapToObj(number -> "app" + number + ".example.org")
                 .toList();
@@ -106,7 +106,7 @@ class LongOrders {
                     .pollInSameThread()
                     .untilAsserted(() -> {
                         assertThat(node.outrider().get("/api/v1/certificates").body())
-                                .contains(BUDGET);
+                                .contains(RATE_LIMIT);
                         missing.removeIf(world::shows);
                         assertThat(missing).hasSizeLessThanOrEqualTo(3);
                     });
@@ -119,7 +119,7 @@ class LongOrders {
                                     .run("certificates")
                                     .text()
                                     .lines()
-                                    .filter(line -> line.contains(BUDGET)))
+                                    .filter(line -> line.contains(RATE_LIMIT)))
                             .hasSameSizeAs(missing));
             assertThat(world.fleet.nodes())
                     .noneMatch(one -> one.outrider().log().contains("certificate_order_failed"));

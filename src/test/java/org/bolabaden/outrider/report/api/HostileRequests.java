@@ -46,9 +46,9 @@ public final class HostileRequests {
     }
 
     private static Reading wish(byte[] input) throws IOException {
-        DrainRequest wish = DrainRequestParser.read(text(input));
+        DrainRequest request = DrainRequestParser.read(text(input));
         List<String> told = new ArrayList<>();
-        wish.reason().ifPresent(told::add);
+        request.reason().ifPresent(told::add);
         return Reading.taken().telling(told);
     }
 

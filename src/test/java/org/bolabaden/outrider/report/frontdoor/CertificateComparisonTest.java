@@ -39,25 +39,25 @@ class CertificateComparisonTest {
         return new CertificateComparison(responses, List.of(), List.of(), NOW);
     }
 
-    private static Optional<String> against(CertificateComparison view, String record) {
-        return view.against(record, view.missing());
+    private static Optional<String> against(CertificateComparison comparison, String record) {
+        return comparison.against(record, comparison.missing());
     }
 
     @Test
     void anExpiredCertificateCostsOnlyTheRecordsThatLeadToItsNames() {
-        CertificateComparison view = alone(Map.of(SHOP, shows(-91, -1), "example.org", shows(-1, 89)));
+        CertificateComparison comparison = alone(Map.of(SHOP, shows(-91, -1), "example.org", shows(-1, 89)));
 
-        assertThat(against(view, WILD)).contains("this node shows an expired certificate for " + SHOP);
-        assertThat(against(view, SHOP)).isPresent();
-        assertThat(against(view, "example.org")).isEmpty();
+        assertThat(against(comparison, WILD)).contains("this node shows an expired certificate for " + SHOP);
+        assertThat(against(comparison, SHOP)).isPresent();
+        assertThat(against(comparison, "example.org")).isEmpty();
     }
 
     @Test
     void oneForgottenNameAmongManyCostsNoWildcardRecord() {
-        CertificateComparison view =
+        CertificateComparison comparison =
                 alone(Map.of(SHOP, shows(-91, -1), "a.example.org", shows(-1, 89), "b.example.org", shows(-1, 89)));
 
-        assertThat(against(view, WILD)).isEmpty();
+        assertThat(against(comparison, WILD)).isEmpty();
     }
 
     @Test

@@ -25,9 +25,9 @@ class PathProbeHistoryTest {
     private static final FrontDoorProbe PAGE =
             FrontDoorProbe.request(new Endpoint("127.0.0.1", 443), true, "shop.example.org", "/");
     private static final RequestPath SHOP =
-            RequestPath.pending(OverviewInput.TRAEFIK, "shop", PAGE.host()).asking(PAGE);
+            RequestPath.pending(OverviewInput.TRAEFIK, "shop", PAGE.host()).withProbe(PAGE);
     private static final RequestPath BY_HAND = RequestPath.pending(OverviewInput.HAPROXY, "shop", PAGE.host())
-            .asking(PAGE)
+            .withProbe(PAGE)
             .with(Trait.HAND_WRITTEN, true)
             .with(Trait.UNSURE, true);
     private static final FrontDoorProbe AT_CONTAINER = FrontDoorProbe.request(
@@ -66,7 +66,7 @@ class PathProbeHistoryTest {
                 sent.add(probe);
                 history.take(probe.isDirect() ? ofContainer : ofProxy, now);
             });
-            results.add(history.evidence(now).result());
+            results.add(history.observation(now).result());
             now = now.plusSeconds(1);
         }
         return results;
@@ -74,7 +74,7 @@ class PathProbeHistoryTest {
 
     @Test
     void aWayToAnotherNodeGetsOneRequestWhenItIsNewOneForEachChangeAndNoneAtRest() {
-        assertThat(history.evidence(now).result()).isEqualTo(Result.PENDING);
+        assertThat(history.observation(now).result()).isEqualTo(Result.PENDING);
         run(1_000, SERVED);
         history.follow(SHOP.dependingOn("another port"), now);
 
@@ -116,12 +116,12 @@ class PathProbeHistoryTest {
     void theHostsOfOneApplicationShareItsRequestAndFailTogether() {
         List<PathProbeHistory> hosts =
                 Stream.generate(() -> new PathProbeHistory(OWN, now)).limit(3).toList();
-        ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
+        ProbeRetryRateLimit limit = new ProbeRetryRateLimit();
 
-        runAll(hosts, pace, 601, SERVED);
+        runAll(hosts, limit, 601, SERVED);
 
         assertThat(requests).isEqualTo(3 + 10);
-        assertThat(runAll(hosts, pace, 90, NO_DATABASE)).containsOnly(Result.FAILED);
+        assertThat(runAll(hosts, limit, 90, NO_DATABASE)).containsOnly(Result.FAILED);
     }
 
     @Test
@@ -139,10 +139,10 @@ class PathProbeHistoryTest {
     void anOperatorsQuestionIsSentAtOnceAndAHangIsNotCalledWell() {
         start(OWN);
 
-        history.askNow(now);
+        history.probeNow(now);
 
         assertThat(history.next(now)).contains(PAGE);
-        assertThat(history.evidence(now.plusSeconds(2)).result()).isEqualTo(Result.PENDING);
+        assertThat(history.observation(now.plusSeconds(2)).result()).isEqualTo(Result.PENDING);
     }
 
     @Test
@@ -241,7 +241,7 @@ class PathProbeHistoryTest {
 
     @Test
     void theOutageThatThePreviousProcessKnewGoesOn() {
-        history.worked().down(true);
+        history.successes().down(true);
 
         assertThat(run(10, NO_DATABASE)).endsWith(Result.FAILED);
     }
@@ -252,7 +252,7 @@ class PathProbeHistoryTest {
         history.follow(SHOP.dependingOn("another port"), now);
         history.take(SERVED, now);
 
-        assertThat(history.evidence(now).result()).isEqualTo(Result.PENDING);
+        assertThat(history.observation(now).result()).isEqualTo(Result.PENDING);
     }
 
     @Test
@@ -326,7 +326,8 @@ class PathProbeHistoryTest {
             String server, int sentBefore, int sends, int newSessions, Result expected) {
         FrontDoorResult taken = FrontDoorResult.without(Kind.ANSWERED, "is accepted");
         history = new PathProbeHistory(
-                RequestPath.pending(OverviewInput.HAPROXY, "db", "").asking(FrontDoorProbe.connection(PAGE.address())),
+                RequestPath.pending(OverviewInput.HAPROXY, "db", "")
+                        .withProbe(FrontDoorProbe.connection(PAGE.address())),
                 now);
 
         for (int turn = 1; turn <= 4; turn++) {
@@ -396,8 +397,8 @@ class PathProbeHistoryTest {
 
     @Test
     void anAnswerIsToldByItsStatusWithoutItsText() {
-        assertThat(answer(500, "<td>DB_PASSWORD</td><td>tulip</td>").words()).isEqualTo("is answered with 500");
-        assertThat(answer(400, "tulip needs TLS").words()).isEqualTo("is answered with 400, which mentions HTTPS");
+        assertThat(answer(500, "<td>DB_PASSWORD</td><td>tulip</td>").text()).isEqualTo("is answered with 500");
+        assertThat(answer(400, "tulip needs TLS").text()).isEqualTo("is answered with 400, which mentions HTTPS");
     }
 
     @Test
@@ -418,27 +419,29 @@ class PathProbeHistoryTest {
         List<PathProbeHistory> all = Stream.generate(() -> new PathProbeHistory(SHOP, now))
                 .limit(200)
                 .toList();
-        ProbeRetryRateLimit pace = new ProbeRetryRateLimit();
-        assertThat(runAll(all, pace, 10, BAD_GATEWAY)).containsOnly(Result.FAILED);
+        ProbeRetryRateLimit limit = new ProbeRetryRateLimit();
+        assertThat(runAll(all, limit, 10, BAD_GATEWAY)).containsOnly(Result.FAILED);
         requests = 0;
 
-        runAll(all, pace, 60, BAD_GATEWAY);
+        runAll(all, limit, 60, BAD_GATEWAY);
 
         assertThat(requests).isBetween(60, 120);
-        assertThat(runAll(all, pace, 4, SERVED)).containsOnly(Result.ANSWERED);
+        assertThat(runAll(all, limit, 4, SERVED)).containsOnly(Result.ANSWERED);
     }
 
     private List<Result> runAll(
-            List<PathProbeHistory> all, ProbeRetryRateLimit pace, int seconds, FrontDoorResult result) {
+            List<PathProbeHistory> all, ProbeRetryRateLimit limit, int seconds, FrontDoorResult result) {
         List<Result> results = List.of();
         for (int second = 0; second < seconds; second++) {
             new PeriodicProbeSchedule(all).repeat(now);
-            pace.admit(all, now)
-                    .forEach(way -> way.next(now).ifPresent(probe -> {
+            limit.admit(all, now)
+                    .forEach(history -> history.next(now).ifPresent(probe -> {
                         requests++;
-                        way.take(result, now);
+                        history.take(result, now);
                     }));
-            results = all.stream().map(way -> way.evidence(now).result()).toList();
+            results = all.stream()
+                    .map(history -> history.observation(now).result())
+                    .toList();
             now = now.plusSeconds(1);
         }
         return results;
@@ -571,10 +574,10 @@ class PathProbeHistoryTest {
         history.take(SERVED, now);
         history.count(new ClientRequestCounts(0, 2), now);
 
-        assertThat(history.evidence(now).result()).isEqualTo(Result.ANSWERED);
+        assertThat(history.observation(now).result()).isEqualTo(Result.ANSWERED);
     }
 
-    private static final RequestPath BOUNCED = SHOP.asking(PAGE.ifOpen(List.of(AT_CONTAINER.address())))
+    private static final RequestPath BOUNCED = SHOP.withProbe(PAGE.ifOpen(List.of(AT_CONTAINER.address())))
             .with(Trait.SHIELDED, true)
             .endingAt(new PathApplication(
                     "shop@docker",
@@ -592,7 +595,7 @@ class PathProbeHistoryTest {
         history.count(new ClientRequestCounts(0, 1), now);
 
         assertThat(run(20, answer(ofProxy, ""), answer(ofContainer, ""))).endsWith(Result.FAILED);
-        assertThat(history.evidence(now).seen().startsWith("its middleware bouncer@file fails: GET "))
+        assertThat(history.observation(now).seen().startsWith("its middleware bouncer@file fails: GET "))
                 .isEqualTo(blamed);
     }
 
@@ -618,7 +621,7 @@ class PathProbeHistoryTest {
         run(10, SERVED);
 
         assertThat(refuseClients(5, FORBIDDEN).subList(15, 300)).containsOnly(Result.FAILED);
-        assertThat(history.evidence(now).seen()).startsWith("its middleware bouncer@file fails");
+        assertThat(history.observation(now).seen()).startsWith("its middleware bouncer@file fails");
         assertThat(run(20, SERVED)).endsWith(Result.ANSWERED);
     }
 
@@ -633,7 +636,7 @@ class PathProbeHistoryTest {
     }
 
     @Test
-    void aGuardThatHasAlwaysRefusedTheProbeOrIsNewStaysSilent() {
+    void accessControlThatHasAlwaysRefusedTheProbeOrIsNewStaysSilent() {
         history = new PathProbeHistory(BOUNCED, now);
         run(10, FORBIDDEN, SERVED);
         assertThat(refuseClients(5, FORBIDDEN)).containsOnly(Result.ANSWERED);
@@ -663,7 +666,7 @@ class PathProbeHistoryTest {
 
     @Test
     void aPluginGetsOneProbeOnceAClientIsServedAndNoneThatCouldWakeItsApplication() {
-        history = new PathProbeHistory(BOUNCED.asking(PAGE).with(Trait.ONLY_IN_DOUBT, true), now);
+        history = new PathProbeHistory(BOUNCED.withProbe(PAGE).with(Trait.ONLY_IN_DOUBT, true), now);
         run(600, SERVED);
         assertThat(sent).containsOnly(AT_CONTAINER);
 
@@ -682,7 +685,7 @@ class PathProbeHistoryTest {
     void aSiteOfServicesYamlIsDownIfItsBouncerRefusesEverybody() {
         history = new PathProbeHistory(
                 SHOP.endingAt(
-                        PathApplication.UNKNOWN.behind(BOUNCED.application().guards())),
+                        PathApplication.UNKNOWN.behind(BOUNCED.application().accessControl())),
                 now);
         run(10, SERVED);
 

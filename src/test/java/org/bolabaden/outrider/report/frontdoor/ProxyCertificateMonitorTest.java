@@ -68,7 +68,7 @@ class ProxyCertificateMonitorTest {
     private final List<DiscoveredBackend> watched = new ArrayList<>();
     private final Set<BackendId> rechecked = ConcurrentHashMap.newKeySet();
     private final Map<BackendId, ProbeResult> lastChecks = new ConcurrentHashMap<>();
-    private final ProxyCertificateInventory edge =
+    private final ProxyCertificateInventory inventory =
             new ProxyCertificateInventory(new NoFleet(), _ -> {}, InstantSource.system());
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
@@ -79,9 +79,9 @@ class ProxyCertificateMonitorTest {
     /** The server that gets all handshakes, in place of the one at their address. */
     private Optional<Endpoint> answering = Optional.empty();
 
-    private final ProxyCertificateMonitor watch = new ProxyCertificateMonitor(
+    private final ProxyCertificateMonitor monitor = new ProxyCertificateMonitor(
             new TlsHandshakeProber(this::handshake, new TraefikProbeRateLimiter(() -> now), () -> now),
-            edge,
+            inventory,
             new HealthRecheckOnCertificateChange(new HealthRecheckOnCertificateChange.Inputs(
                     () -> List.copyOf(watched),
                     backend -> Optional.ofNullable(lastChecks.get(backend)),
@@ -163,27 +163,28 @@ class ProxyCertificateMonitorTest {
                         Optional.empty(),
                         Optional.empty(),
                         200,
-                        new ProbeResultDetails(Optional.of(seen.keyed().facts().notAfter()), Optional.empty(), false)));
+                        new ProbeResultDetails(
+                                Optional.of(seen.keyed().metadata().notAfter()), Optional.empty(), false)));
         return id;
     }
 
     private Map<ServedHostName, RequestPathStepFault> look(TestingHttpServer own) {
-        return watch.look(List.of(new HttpsName(NAME, "Traefik", address(own))), List.of(authority.root()));
+        return monitor.check(List.of(new HttpsName(NAME, "Traefik", address(own))), List.of(authority.root()));
     }
 
     @Test
     void oneHandshakeCostsTheRecordAndHasTheContainerCheckedAndASecondConfirmsTheFault() throws Exception {
         try (TestingHttpServer own = showing(expired)) {
-            edge.watch(List.of(new Target(address(own), SHOP)), false);
+            inventory.watch(List.of(new Target(address(own), SHOP)), false);
             BackendId container = discover(SHOP, own, valid);
-            assertThat(edge.unservedRecords(List.of(SHOP))).isEmpty();
+            assertThat(inventory.unservedRecords(List.of(SHOP))).isEmpty();
 
             assertThat(look(own)).isEmpty();
 
             assertThat(asked).hasSize(1);
-            assertThat(edge.unservedRecords(List.of(SHOP)))
+            assertThat(inventory.unservedRecords(List.of(SHOP)))
                     .contains(Map.of(SHOP, "this node shows an expired certificate for " + SHOP));
-            assertThat(edge.faults()).hasSize(1);
+            assertThat(inventory.faults()).hasSize(1);
             assertThat(rechecked).containsExactly(container);
 
             now += Duration.ofSeconds(2).toNanos();
@@ -191,7 +192,7 @@ class ProxyCertificateMonitorTest {
                     .extracting(RequestPathStepFault::kind)
                     .containsExactly("expired");
             assertThat(asked).hasSize(2);
-            assertThat(edge.causes(Instant.now())).isEmpty();
+            assertThat(inventory.causes(Instant.now())).isEmpty();
             assertThat(own.requests()).isEmpty();
         }
     }
@@ -219,11 +220,11 @@ class ProxyCertificateMonitorTest {
     void aFaultlessNameIsJudgedAgainWhenTheAuthoritiesChange() throws Exception {
         try (TestingHttpServer own = showing(valid)) {
             List<HttpsName> names = List.of(new HttpsName(NAME, "Traefik", address(own)));
-            assertThat(watch.look(names, List.of(authority.root()))).isEmpty();
+            assertThat(monitor.check(names, List.of(authority.root()))).isEmpty();
 
             now += Duration.ofSeconds(5).toNanos();
 
-            assertThat(watch.look(names, List.of()).values())
+            assertThat(monitor.check(names, List.of()).values())
                     .extracting(RequestPathStepFault::kind)
                     .containsExactly("untrusted");
         }
@@ -240,7 +241,7 @@ class ProxyCertificateMonitorTest {
             await().atMost(TIMEOUT).pollInSameThread().until(() -> look(own).isEmpty() && probed.size() >= 2);
 
             assertThat(probed)
-                    .extracting(backend -> backend.upstreamTls().serverName().orElseThrow())
+                    .extracting(backend -> backend.backendTls().serverName().orElseThrow())
                     .containsExactly("blog.example.org", "wiki.example.org");
             assertThat(asked).hasSize(1);
             assertThat(rechecked).isEmpty();
@@ -255,7 +256,7 @@ class ProxyCertificateMonitorTest {
 
             await().atMost(TIMEOUT)
                     .pollInSameThread()
-                    .until(() -> watch.look(List.of(), List.of()).isEmpty() && !probed.isEmpty());
+                    .until(() -> monitor.check(List.of(), List.of()).isEmpty() && !probed.isEmpty());
 
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(rechecked).containsExactlyInAnyOrder(blog, wiki));
         }

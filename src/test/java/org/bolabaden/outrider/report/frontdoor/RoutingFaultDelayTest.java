@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RoutingFaultDelayTest {
-    private static final Fate ROUTED =
-            new Fate.Routed(new TraefikRouterMatcher.Entrance("websecure", true), 0, List.of());
+    private static final Outcome ROUTED =
+            new Outcome.Routed(new TraefikRouterMatcher.EntryPointMode("websecure", true), 0, List.of());
     private static final ServedHostName SHOP = name("shop");
 
     private final RoutingFaultDelay delay = new RoutingFaultDelay();
@@ -25,8 +25,8 @@ class RoutingFaultDelayTest {
         return new ServedHostName(host, host, "/", false, Set.of());
     }
 
-    private static Map<ServedHostName, Fate> fleet(int otherNames, Fate ofShop) {
-        Map<ServedHostName, Fate> fates = new HashMap<>(Map.of(SHOP, ofShop));
+    private static Map<ServedHostName, Outcome> fleet(int otherNames, Outcome ofShop) {
+        Map<ServedHostName, Outcome> fates = new HashMap<>(Map.of(SHOP, ofShop));
         IntStream.range(0, otherNames).forEach(number -> fates.put(name("site" + number), ROUTED));
         return fates;
     }
@@ -37,7 +37,7 @@ class RoutingFaultDelayTest {
     private int firstFault(int otherNames, IntUnaryOperator lastRewrite) {
         return IntStream.range(0, 100)
                 .filter(second -> delay.faulty(
-                                fleet(otherNames, new Fate.Unknown()),
+                                fleet(otherNames, new Outcome.Unknown()),
                                 Instant.ofEpochSecond(lastRewrite.applyAsInt(second)),
                                 Instant.ofEpochSecond(second))
                         .contains(SHOP))
@@ -72,7 +72,7 @@ class RoutingFaultDelayTest {
     void aFaultOutlastsTheNextRewrite() {
         Instant later = Instant.ofEpochSecond(firstFault(2, _ -> 0) + 1L);
 
-        assertThat(delay.faulty(fleet(2, new Fate.Unknown()), later, later)).containsExactly(SHOP);
+        assertThat(delay.faulty(fleet(2, new Outcome.Unknown()), later, later)).containsExactly(SHOP);
         assertThat(delay.isAnyPending()).isFalse();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Fate;
+import org.bolabaden.outrider.report.frontdoor.TraefikRouterMatcher.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,14 +23,14 @@ class TraefikRouterMatcherTest {
     private static final String SHOP =
             "shop: {rule: 'Host(`shop.example.org`)', service: shop.example.org, entryPoints: [websecure], tls: {}}";
 
-    private static Fate fate(String... routers) {
+    private static Outcome fate(String... routers) {
         return fateIn("http: {routers: {" + String.join(", ", routers) + "}}");
     }
 
-    private static Fate fateIn(String yaml) {
+    private static Outcome fateIn(String yaml) {
         TraefikConfig config = FileConfigParser.read("routers.yaml", yaml);
         return new TraefikRouterMatcher(config.http().routers().values(), config, new TraefikRouterMatcher.Kept())
-                .fate(new ServedHostName(
+                .outcome(new ServedHostName(
                         "shop.example.org", "shop.example.org", "/", true, Set.of("web", "websecure")));
     }
 
@@ -63,11 +63,11 @@ class TraefikRouterMatcherTest {
                     new TraefikRouterMatcher(config.http().routers().values(), config, new TraefikRouterMatcher.Kept());
             for (String host : List.of("a.example.org", "b.example.org")) {
                 ServedHostName name = new ServedHostName(host, host, "/", true, Set.of("web"));
-                assertThat(quick.fate(name)).as("step %d, %s", step, host).isEqualTo(anew.fate(name));
-                seen.add(quick.fate(name).getClass());
+                assertThat(quick.outcome(name)).as("step %d, %s", step, host).isEqualTo(anew.outcome(name));
+                seen.add(quick.outcome(name).getClass());
             }
         }
-        assertThat(seen).hasSize(Fate.class.getPermittedSubclasses().length);
+        assertThat(seen).hasSize(Outcome.class.getPermittedSubclasses().length);
     }
 
     @Test
@@ -75,9 +75,9 @@ class TraefikRouterMatcherTest {
         String pattern = "HostRegexp(`^.+[.]example[.]org$`) && !Header(`X-Outrider-Hop`, `1`)";
         String keys = "service: wildcard.example.org, middlewares: [':hop1:a'], entryPoints: [websecure], tls: {}";
 
-        assertThat(fate(SHOP, other(pattern, keys))).isInstanceOf(Fate.Taken.class);
+        assertThat(fate(SHOP, other(pattern, keys))).isInstanceOf(Outcome.Taken.class);
         assertThat(fate(SHOP, other(pattern + " && !Host(`shop.example.org`)", keys)))
-                .isInstanceOf(Fate.Routed.class);
+                .isInstanceOf(Outcome.Routed.class);
     }
 
     private static String other(String rule, String keys) {
@@ -89,7 +89,8 @@ class TraefikRouterMatcherTest {
     void aRouterForManyHostsThatComesFirstTakesTheName(String rule) {
         assertThat(fate(SHOP, other(rule, "service: parked, entryPoints: [websecure], tls: {}")))
                 .isInstanceOfSatisfying(
-                        Fate.Taken.class, taken -> assertThat(taken.by().name()).isEqualTo("other@file"));
+                        Outcome.Taken.class,
+                        taken -> assertThat(taken.by().name()).isEqualTo("other@file"));
     }
 
     @ParameterizedTest
@@ -102,7 +103,7 @@ class TraefikRouterMatcherTest {
             })
     void aRouterThatTakesOtherRequestsOrNamesTheHostIsNotInTheWay(String rule) {
         assertThat(fate(SHOP, other(rule, "service: parked, entryPoints: [websecure], tls: {}")))
-                .isInstanceOf(Fate.Routed.class);
+                .isInstanceOf(Outcome.Routed.class);
     }
 
     @ParameterizedTest
@@ -114,7 +115,7 @@ class TraefikRouterMatcherTest {
                 "service: shop.example.org, entryPoints: [websecure], tls: {}"
             })
     void aCatchAllAtAnotherEntryPointOrToTheSameServiceIsNotInTheWay(String keys) {
-        assertThat(fate(SHOP, other("HostRegexp(`.+`)", keys))).isInstanceOf(Fate.Routed.class);
+        assertThat(fate(SHOP, other("HostRegexp(`.+`)", keys))).isInstanceOf(Outcome.Routed.class);
     }
 
     @Test
@@ -122,7 +123,7 @@ class TraefikRouterMatcherTest {
         assertThat(fate(
                         SHOP.replace("[websecure]", "[lan, websecure]"),
                         other("PathPrefix(`/`)", "service: parked, entryPoints: [websecure], tls: {}")))
-                .isInstanceOf(Fate.Taken.class);
+                .isInstanceOf(Outcome.Taken.class);
     }
 
     @Test
@@ -130,14 +131,14 @@ class TraefikRouterMatcherTest {
         assertThat(fateIn("""
                         http: {routers: {shop: {rule: 'Host(`shop.example.org`)', service: shop, entryPoints: [web]}}}
                         tcp: {routers: {ssh: {rule: 'HostSNI(`*`)', service: ssh, entryPoints: [web]}}}
-                        """)).isInstanceOf(Fate.Taken.class);
+                        """)).isInstanceOf(Outcome.Taken.class);
     }
 
     @Test
     void aNameWithoutARouterIsUnknownUnlessAPatternLeadsToItsService() {
         String keys = "entryPoints: [websecure], tls: {}, service: ";
 
-        assertThat(fate(other("HostRegexp(`.+`)", keys + "parked"))).isInstanceOf(Fate.Unknown.class);
-        assertThat(fate(other("HostRegexp(`.+`)", keys + "shop.example.org"))).isInstanceOf(Fate.Routed.class);
+        assertThat(fate(other("HostRegexp(`.+`)", keys + "parked"))).isInstanceOf(Outcome.Unknown.class);
+        assertThat(fate(other("HostRegexp(`.+`)", keys + "shop.example.org"))).isInstanceOf(Outcome.Routed.class);
     }
 }

@@ -56,7 +56,7 @@ class HistoryRecordingStageTest {
     void start() {
         history = new HistoryRecordingStage(
                 state, "node1", this::sample, () -> Map.of("www", counted), new DryRunObserver(), log, () -> now);
-        history.look();
+        history.takeSample();
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class HistoryRecordingStageTest {
         condition = so;
         for (int i = 0; i < seconds; i += 2) {
             now = now.plusSeconds(2);
-            history.look();
+            history.takeSample();
         }
     }
 
@@ -102,7 +102,7 @@ class HistoryRecordingStageTest {
     private void runs(Duration time) {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
-            Duration pause = history.turn();
+            Duration pause = history.iterate();
             now = now.plus(pause);
             counted = counted.plus(new Traffic(pause.toSeconds(), 0, 0));
         }
@@ -283,15 +283,15 @@ class HistoryRecordingStageTest {
     void aFaultThatAnUpdateWouldCauseIsAnIncidentOnlyIfItLasts() {
         Instant began = Instant.EPOCH;
         List<Cause> copy = List.of(Cause.ofService(CauseKind.BACKEND, "shop", "a copy is down", "", "", began));
-        RedeployAlertSuppression grace =
+        RedeployAlertSuppression suppression =
                 new RedeployAlertSuppression(Set.of("shop"), Set.of("shop"), Set.of("backend shop"));
         OpenIncidents open = new OpenIncidents(List.of(), began, began);
 
-        open.see(copy, grace, began);
-        open.see(copy, grace, began.plusSeconds(100));
+        open.see(copy, suppression, began);
+        open.see(copy, suppression, began.plusSeconds(100));
         assertThat(open.lasting()).isEmpty();
 
-        open.see(copy, grace, began.plusSeconds(120));
+        open.see(copy, suppression, began.plusSeconds(120));
         assertThat(open.lasting()).extracting(Incident::began).containsExactly(began);
     }
 }

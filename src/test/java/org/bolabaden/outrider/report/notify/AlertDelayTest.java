@@ -73,7 +73,7 @@ class AlertDelayTest {
     }
 
     @Test
-    void aProblemOfAnEventIsReportedAfterTwoMinutes() {
+    void aFaultOfAnEventIsReportedAfterTwoMinutes() {
         fleet.alder.logs(Event.error("primary_withheld").service("redis"));
         fleet.pass(121);
 
@@ -108,7 +108,7 @@ class AlertDelayTest {
     }
 
     @Test
-    void aRestartReportsNoEndOfAProblemThatWasNeverReported() {
+    void aRestartReportsNoEndOfAFaultThatWasNeverReported() {
         fleet.allSee(40, STOPPED);
         fleet.alder.restart();
         fleet.allSee(600);

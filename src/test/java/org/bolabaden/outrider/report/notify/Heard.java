@@ -14,18 +14,18 @@ import org.bolabaden.outrider.support.observe.Event;
 final class Heard {
     static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
 
-    private final NotificationTracker digest;
+    private final NotificationTracker tracker;
     private Instant now = START;
 
-    Heard(ReceiverEventFilter rules) {
-        digest = new NotificationTracker("node1", rules, START);
+    Heard(ReceiverEventFilter filter) {
+        tracker = new NotificationTracker("node1", filter, START);
     }
 
-    static ReceiverEventFilter rules() {
+    static ReceiverEventFilter filter() {
         return new ReceiverEventFilter("phone", Selection.DEFAULT, Pace.WEBHOOK, false);
     }
 
-    static ReceiverEventFilter rules(Event.Level level, Set<String> events, Set<String> services) {
+    static ReceiverEventFilter filter(Event.Level level, Set<String> events, Set<String> services) {
         return new ReceiverEventFilter(
                 "phone",
                 new Selection(
@@ -51,7 +51,7 @@ final class Heard {
     }
 
     Heard hears(Event event) {
-        digest.heard(event, now);
+        tracker.onEvent(event, now);
         return this;
     }
 
@@ -64,8 +64,8 @@ final class Heard {
         return after(Duration.ofSeconds(seconds));
     }
 
-    NotificationTracker digest() {
-        return digest;
+    NotificationTracker tracker() {
+        return tracker;
     }
 
     Instant now() {
@@ -74,17 +74,17 @@ final class Heard {
 
     /** The message that is due now and arrives; empty: none is. */
     Optional<NotificationMessage> told() {
-        if (digest.due(now).filter(at -> !at.isAfter(now)).isEmpty()) {
+        if (tracker.due(now).filter(at -> !at.isAfter(now)).isEmpty()) {
             return Optional.empty();
         }
-        NotificationMessage message = digest.message(now);
-        digest.told(message);
+        NotificationMessage message = tracker.message(now);
+        tracker.markNotified(message);
         return Optional.of(message);
     }
 
     /** Goes to the time at which the next message is due, and has it arrive. */
     NotificationMessage next() {
-        now = digest.due(now).orElseThrow(() -> new AssertionError("nothing is due"));
+        now = tracker.due(now).orElseThrow(() -> new AssertionError("nothing is due"));
         return told().orElseThrow();
     }
 }

@@ -57,9 +57,9 @@ class NotificationTrackerPropertyTest {
         private final List<Instant> at = new ArrayList<>();
 
         void reads(NotificationMessage message) {
-            assertThat(message.items()).isNotEmpty();
+            assertThat(message.lines()).isNotEmpty();
             at.add(message.at());
-            message.items().forEach(line -> reads(line));
+            message.lines().forEach(line -> reads(line));
         }
 
         private void reads(NotificationLine line) {
@@ -83,7 +83,7 @@ class NotificationTrackerPropertyTest {
         return FaultDedupKey.of(event);
     }
 
-    private static ReceiverEventFilter rules(int mostPerHour) {
+    private static ReceiverEventFilter filter(int mostPerHour) {
         return new ReceiverEventFilter(
                 "phone",
                 Selection.DEFAULT,
@@ -98,10 +98,10 @@ class NotificationTrackerPropertyTest {
             if (step.arrives()) {
                 heard.told().ifPresent(reader::reads);
             } else {
-                heard.digest().message(heard.now());
+                heard.tracker().message(heard.now());
             }
             heard.hears(step.event());
-            switch (FaultDedupKey.role(step.event())) {
+            switch (FaultDedupKey.transition(step.event())) {
                 case OPENS -> {
                     if (!step.event().isMuted()) {
                         bad.add(subjectOf(step.event()));
@@ -116,7 +116,7 @@ class NotificationTrackerPropertyTest {
 
     @Property
     void inTheEndTheReaderBelievesWhatIs(@ForAll("histories") List<Step> history) {
-        Heard heard = new Heard(rules(20));
+        Heard heard = new Heard(filter(20));
         Set<FaultDedupKey> bad = new HashSet<>();
         Reader reader = play(heard, history, bad);
 
@@ -128,7 +128,7 @@ class NotificationTrackerPropertyTest {
     @Property
     void noHourSeesMoreMessagesThanTheLimit(
             @ForAll("histories") List<Step> history, @ForAll @IntRange(min = 1, max = 7) int limit) {
-        Heard heard = new Heard(rules(limit));
+        Heard heard = new Heard(filter(limit));
         List<Instant> at = play(heard, history, new HashSet<>()).at;
 
         for (int i = 0; i + limit < at.size(); i++) {
@@ -138,13 +138,13 @@ class NotificationTrackerPropertyTest {
 
     @Property
     void aMessageIsDueOnlyWhenThereIsSomethingToTell(@ForAll("histories") List<Step> history) {
-        Heard heard = new Heard(rules(20));
+        Heard heard = new Heard(filter(20));
         for (Step step : history) {
             heard.after(step.seconds()).hears(step.event());
-            heard.digest()
+            heard.tracker()
                     .due(heard.now())
-                    .ifPresent(
-                            at -> assertThat(heard.digest().message(at).items()).isNotEmpty());
+                    .ifPresent(at ->
+                            assertThat(heard.tracker().message(at).lines()).isNotEmpty());
         }
     }
 }

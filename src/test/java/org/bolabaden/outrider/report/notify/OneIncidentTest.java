@@ -101,7 +101,7 @@ class OneIncidentTest {
         });
 
         assertThat(fleet.messages)
-                .flatExtracting(NotificationMessage::items)
+                .flatExtracting(NotificationMessage::lines)
                 .extracting(NotificationLine::service)
                 .hasSize(100)
                 .doesNotHaveDuplicates();

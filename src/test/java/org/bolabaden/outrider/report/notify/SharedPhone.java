@@ -47,14 +47,14 @@ final class SharedPhone {
         boolean shares = true;
 
         Condition own = Condition.WELL;
-        private final FleetNotificationLock turn;
+        private final FleetNotificationLock lock;
         private NotificationTracker tracker;
         private List<Cause> causes = List.of();
         private Map<String, AlertDeliveryReport> heard = Map.of();
 
         Node(String name) {
             this.name = name;
-            turn = new FleetNotificationLock(name);
+            lock = new FleetNotificationLock(name);
             restart();
         }
 
@@ -70,7 +70,7 @@ final class SharedPhone {
         }
 
         void logs(Event event) {
-            tracker.heard(event, now());
+            tracker.onEvent(event, now());
         }
 
         private void poll() {
@@ -79,7 +79,7 @@ final class SharedPhone {
                     .collect(Collectors.toMap(
                             peer -> peer.name,
                             peer -> new AlertDeliveryReport(
-                                    "phone", peer.turn.ticket(), peer.tracker.delivered(now()))));
+                                    "phone", peer.lock.ticket(), peer.tracker.delivered(now()))));
         }
 
         private void work() {
@@ -89,13 +89,13 @@ final class SharedPhone {
                     causes,
                     Map.of("wiki", Condition.WELL, "shop", Condition.WELL),
                     nodes.stream().collect(Collectors.toMap(node -> node.name, node -> node.own)));
-            var _ = tracker.judged(new FiringAlerts(overview, _ -> false, crashed), now());
+            var _ = tracker.onAlerts(new FiringAlerts(overview, _ -> false, crashed), now());
             tracker.compare(heard.values(), now());
             // A node that does not reach the phone hangs in its attempt, and stays announced.
-            if (turn.take(tracker.due(now()), heard, now()) && reachesThePhone) {
+            if (lock.take(tracker.due(now()), heard, now()) && reachesThePhone) {
                 messages.add(tracker.message(now()));
-                tracker.told(messages.getLast());
-                turn.end();
+                tracker.markNotified(messages.getLast());
+                lock.end();
             }
         }
     }

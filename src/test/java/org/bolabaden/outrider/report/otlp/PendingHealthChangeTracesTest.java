@@ -89,14 +89,14 @@ class PendingHealthChangeTracesTest {
     @Test
     void whileHaproxyIsAwayTheOldestAreGivenUp() {
         PendingHealthChangeTraces traces = new PendingHealthChangeTraces(true);
-        for (int i = 0; i < 3 * PendingHealthChangeTraces.MAX; i++) {
+        for (int i = 0; i < 3 * PendingHealthChangeTraces.MAX_TRACES; i++) {
             traces = traces.judged(trace("a:" + i, i)).planned(i, at(i), at(i)).next();
         }
 
         assertThat(traces.unplanned()).isEmpty();
-        assertThat(traces.unproven()).hasSize(PendingHealthChangeTraces.MAX);
+        assertThat(traces.unproven()).hasSize(PendingHealthChangeTraces.MAX_TRACES);
         assertThat(traces.unproven().getLast().about())
-                .isEqualTo(about("a:" + (3 * PendingHealthChangeTraces.MAX - 1)));
+                .isEqualTo(about("a:" + (3 * PendingHealthChangeTraces.MAX_TRACES - 1)));
     }
 
     @Property

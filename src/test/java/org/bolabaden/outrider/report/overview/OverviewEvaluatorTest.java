@@ -109,7 +109,7 @@ class OverviewEvaluatorTest {
                 false,
                 BACKEND.weight(),
                 BACKEND.url(),
-                BACKEND.upstreamTls(),
+                BACKEND.backendTls(),
                 BACKEND.check(),
                 BACKEND.protocol(),
                 Optional.of(new FollowedServer("site", "s0", false, false, FollowedServer.Checking.REGULARLY)));
@@ -131,8 +131,8 @@ class OverviewEvaluatorTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                planned.edge(),
-                planned.findings()));
+                planned.proxyObservations(),
+                planned.diagnosed()));
 
         assertThat(overview.services()).containsEntry("site", expected);
     }
@@ -175,7 +175,7 @@ class OverviewEvaluatorTest {
     }
 
     @Test
-    void aVerdictIsPublishedOnlyWhenItChanges() {
+    void anOverviewIsPublishedOnlyWhenItChanges() {
         LatestOverview latest = new LatestOverview();
         List<Condition> told = new ArrayList<>();
         latest.follow(overview -> told.add(overview.condition()));
@@ -244,7 +244,7 @@ class OverviewEvaluatorTest {
             String[] words = phase.split(" ");
             for (int second = 0; second < Integer.parseInt(words[0]); second++) {
                 now = now.plusSeconds(1);
-                updates = updates.hearing(
+                updates = updates.withAnnounced(
                         words[1].equals("-")
                                 ? Map.of()
                                 : Map.of(
@@ -282,7 +282,7 @@ class OverviewEvaluatorTest {
                 Optional.empty(),
                 Map.of(),
                 List.of(refused),
-                usual.edge(),
+                usual.proxyObservations(),
                 DiagnosedCauses.NONE));
 
         assertThat(overview.condition()).isEqualTo(expected);
@@ -292,7 +292,7 @@ class OverviewEvaluatorTest {
     @ParameterizedTest
     @CsvSource({"500,false", "404,true", "503,true"})
     void aSuccessorThatKeepsAnsweringWithItsOwnErrorIsNoLongerUpdating(int status, boolean excused) {
-        RedeployGraceTimers updates = RedeployGraceTimers.NONE.hearing(
+        RedeployGraceTimers updates = RedeployGraceTimers.NONE.withAnnounced(
                 Map.of("site", new ContainerUpdateAnnouncement(ContainerUpdatePhase.STARTED, 1)), NOW);
         Overview overview = Overview.of(
                 state(PLAN, PathObservation.of("site", "site", Result.FAILED, PathObservation.answeredWith(status))),

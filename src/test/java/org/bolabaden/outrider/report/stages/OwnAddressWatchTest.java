@@ -20,7 +20,7 @@ class OwnAddressWatchTest {
     private Set<String> troubles = Set.of();
     private int readings;
     private final OwnAddressWatch watch = new OwnAddressWatch(
-            () -> Optional.of(new OwnAddressWatch.Facts("alder", "10.8.0.1", listensThere, listed, troubles)), _ -> {
+            () -> Optional.of(new OwnAddressWatch.Input("alder", "10.8.0.1", listensThere, listed, troubles)), _ -> {
                 readings++;
                 return assigned;
             });

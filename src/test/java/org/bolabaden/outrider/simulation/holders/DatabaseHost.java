@@ -154,7 +154,7 @@ final class DatabaseHost {
                                     .filter(server -> server.backend().address().equals(session.getValue()))
                                     .findFirst()
                                     .map(server -> server.admin() == ServerPlan.Admin.MAINT)
-                                    .orElse(service.exclusive())));
+                                    .orElse(service.singlePrimary())));
         }
     }
 
@@ -185,7 +185,7 @@ final class DatabaseHost {
     }
 
     List<Cause> causes() {
-        return SimulatedDecisions.findings(decided(), now());
+        return SimulatedDecisions.causes(decided(), now());
     }
 
     boolean reports(CauseKind kind) {

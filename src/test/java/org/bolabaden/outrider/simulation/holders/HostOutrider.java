@@ -104,7 +104,7 @@ final class HostOutrider {
                 one.revision() + 1,
                 one.id(),
                 one.copyPolicy(),
-                one.standing(),
+                one.state(),
                 Set.of(),
                 one.names(),
                 one.turn()));
@@ -209,7 +209,7 @@ final class HostOutrider {
                         new FleetRoutingInput.OwnNode(
                                 Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
                         peers(),
-                        new FleetRoutingInput.LinkFacts(
+                        new FleetRoutingInput.Connectivity(
                                 HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
                         PassthroughObservedState.NONE,
                         host.drains(),
@@ -250,7 +250,7 @@ final class HostOutrider {
 
     private LatestPeerReports peers() {
         return new LatestPeerReports(
-                        part(NodeReport::offers),
+                        part(NodeReport::routes),
                         part(NodeReport::containers),
                         part(NodeReport::ages),
                         part(NodeReport::gone),
@@ -294,9 +294,9 @@ final class HostOutrider {
                 LocalDrains.NONE,
                 Map.of(),
                 Map.of());
-        return NodeReportJson.read(NodeReportJson.write(bare.offering(own.offers(), own.containers(), Map.of())
-                .remembering(own.ages())
-                .missing(own.gone())
-                .keeping(holders)));
+        return NodeReportJson.read(NodeReportJson.write(bare.withRoutes(own.routes(), own.containers(), Map.of())
+                .withAges(own.ages())
+                .withGone(own.gone())
+                .withHolders(holders)));
     }
 }

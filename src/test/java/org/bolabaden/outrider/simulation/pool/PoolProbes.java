@@ -36,7 +36,7 @@ final class PoolProbes implements BusyBackendProber, ReachabilityCheck {
         this.clock = clock;
         this.servers = servers;
         health = new HealthTracker(
-                HealthTracker.Judgement.of(running.settings().healthChecks()),
+                HealthTracker.Settings.of(running.settings().healthChecks()),
                 clock,
                 clock.random()::nextDouble,
                 _ -> replan.run(),
@@ -135,7 +135,7 @@ final class PoolProbes implements BusyBackendProber, ReachabilityCheck {
     }
 
     @Override
-    public void ask() {
+    public void probe() {
         clock.in(0.05, () -> health.others().forEach(id -> soon(servers.get(id).backend)));
     }
 

@@ -162,7 +162,7 @@ final class SimulatedPool {
     private void replan() {
         clock.in(0, () -> {
             Planner.Made made = planner.make(false, 0);
-            plan = made.change().plan();
+            plan = made.update().plan();
             due = made.again();
             proxy.plan = plan.services().values().iterator().next().servers();
             proxy.plan.forEach(server -> acted.add(server.rule()));

@@ -49,7 +49,7 @@ final class ChosenOwners {
                         .sorted()
                         .toList());
         // A node that has a passthrough name serves it itself, whatever the others choose.
-        for (PassthroughService passthrough : decided.planned().passed()) {
+        for (PassthroughService passthrough : decided.planned().passthrough()) {
             List<NodeName> nodes =
                     passthrough.service().backends().stream().map(Backend::node).toList();
             if (!nodes.contains(machine.name)) {

@@ -28,7 +28,7 @@ enum Image {
     private static final int FIRST_PUBLISHED_PORT = 15_000;
 
     final Label label;
-    final boolean guarded;
+    final boolean hasAccessControl;
     private final String routerKeys;
 
     /** The ways in which labels ask for a name. */
@@ -44,9 +44,9 @@ enum Image {
         }
     }
 
-    Image(Label label, boolean guarded, String routerKeys) {
+    Image(Label label, boolean hasAccessControl, String routerKeys) {
         this.label = label;
-        this.guarded = guarded;
+        this.hasAccessControl = hasAccessControl;
         this.routerKeys = routerKeys;
     }
 

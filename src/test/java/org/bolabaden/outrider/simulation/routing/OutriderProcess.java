@@ -80,8 +80,8 @@ final class OutriderProcess {
         due = true;
     }
 
-    void requireTrueVerdict() {
-        outputs.requireTrueVerdict(last.routing());
+    void requireTrueOverview() {
+        outputs.requireTrueOverview(last.routing());
     }
 
     Decision last() {
@@ -159,10 +159,10 @@ final class OutriderProcess {
                 Map.of(),
                 Map.of());
         return new String(
-                NodeReportJson.write(bare.offering(own.offers(), own.containers(), Map.of())
-                        .remembering(own.ages())
-                        .missing(own.gone())
-                        .keeping(own.holders())),
+                NodeReportJson.write(bare.withRoutes(own.routes(), own.containers(), Map.of())
+                        .withAges(own.ages())
+                        .withGone(own.gone())
+                        .withHolders(own.holders())),
                 StandardCharsets.UTF_8);
     }
 }

@@ -11,7 +11,7 @@ record Owners(Target target, List<Instance> containers) {
 
     /** Returns true while no other node may send a stranger to a rival without access control. */
     boolean areShielded(History since) {
-        if (!containers.stream().allMatch(one -> one.image().guarded) || mayHaveLostTheirAge(since)) {
+        if (!containers.stream().allMatch(one -> one.image().hasAccessControl) || mayHaveLostTheirAge(since)) {
             return false;
         }
         boolean stopped = haveStopped(since);
@@ -27,7 +27,7 @@ record Owners(Target target, List<Instance> containers) {
         // node's death.
         boolean away = stopped || containers.stream().anyMatch(one -> since.unreached.contains(one.node()));
         return rivals(since)
-                .filter(rival -> !rival.image().guarded)
+                .filter(rival -> !rival.image().hasAccessControl)
                 .noneMatch(rival -> away || since.mayBeOld(rival) || isOutrankedBy(rival.image()));
     }
 
@@ -62,7 +62,7 @@ record Owners(Target target, List<Instance> containers) {
 
     /** A protected copy or replacement "counts as older than the containers that had lost". */
     private boolean inheritTheAge() {
-        return label() == Image.Label.HTTP_ROUTER && image().guarded;
+        return label() == Image.Label.HTTP_ROUTER && image().hasAccessControl;
     }
 
     /** Such containers have the name only while a stopped owner is remembered. Then "the older one keeps the name". */
@@ -86,7 +86,8 @@ record Owners(Target target, List<Instance> containers) {
     private boolean isOutrankedBy(Image rival) {
         return switch (label()) {
             case TCP_ROUTER ->
-                rival.label != Image.Label.TCP_ROUTER && (rival.label != Image.Label.OUTRIDER_HTTP || !image().guarded);
+                rival.label != Image.Label.TCP_ROUTER
+                        && (rival.label != Image.Label.OUTRIDER_HTTP || !image().hasAccessControl);
 
             case HTTP_ROUTER ->
                 rival.label == Image.Label.CLIENT_CERTIFICATE

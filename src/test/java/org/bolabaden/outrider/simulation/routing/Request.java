@@ -86,7 +86,7 @@ record Request(
                         .filter(value -> Pattern.compile(last).matcher(value).find())
                         .isPresent();
             default ->
-                switch (matcher.answer(Image.HOST, path)) {
+                switch (matcher.match(Image.HOST, path)) {
                     case YES -> true;
                     case NO -> false;
                     case PERHAPS -> throw new IllegalStateException("the simulation does not know " + matcher.text());

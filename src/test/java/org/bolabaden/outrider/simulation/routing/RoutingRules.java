@@ -19,7 +19,7 @@ final class RoutingRules {
 
     private final SimulatedFleet fleet;
     private final History history;
-    private final Visits visits;
+    private final SimulatedRequests visits;
 
     private List<Owners> owners = List.of();
     private List<Object> visited = List.of();
@@ -28,7 +28,7 @@ final class RoutingRules {
     RoutingRules(SimulatedFleet fleet, History history) {
         this.fleet = fleet;
         this.history = history;
-        this.visits = new Visits(fleet);
+        this.visits = new SimulatedRequests(fleet);
     }
 
     /** Compares a decision with the one that the same facts give without the kept results. */
@@ -77,7 +77,7 @@ final class RoutingRules {
         for (Machine entry : fleet.machines) {
             requireNoLoop(entry);
             for (Target target : List.of(Target.FRONT_PAGE, Target.ADMIN_PAGE)) {
-                target.ofStranger(visits, entry).forEach(arrival -> requireGuardsHold(target, arrival));
+                target.ofStranger(visits, entry).forEach(arrival -> requireAccessControlHolds(target, arrival));
             }
         }
     }
@@ -121,7 +121,7 @@ final class RoutingRules {
 
     private List<Instance> reached(Target target, Machine entry) {
         return target.ofStaff(visits, entry).stream()
-                .map(Visits.Arrival::container)
+                .map(SimulatedRequests.Arrival::container)
                 .distinct()
                 .sorted(Comparator.comparing(Instance::node))
                 .toList();
@@ -174,7 +174,7 @@ final class RoutingRules {
         boolean heardAll = reports.size() == machine.files.registry().nodes().size();
         return List.of(
                 heardAll ? reports : machine.name,
-                outrider.last().input().links().dead());
+                outrider.last().input().connectivity().dead());
     }
 
     private static void requireSameOwners(Machine one, Machine other) {
@@ -199,9 +199,9 @@ final class RoutingRules {
         }
     }
 
-    private void requireGuardsHold(Target target, Visits.Arrival arrival) {
+    private void requireAccessControlHolds(Target target, SimulatedRequests.Arrival arrival) {
         Instance container = arrival.container();
-        boolean broken = container.image().guarded
+        boolean broken = container.image().hasAccessControl
                 // On the hop by headers, a node's address reaches access control that Outrider has not seen
                 // yet.
                 ? fleet.at(container.node().value()).hasRoutersFor(container)
@@ -220,10 +220,10 @@ final class RoutingRules {
      * Traefik", also those that were sent there for an owner. And a node that has lost its state knows only the claims
      * that it has heard since.
      */
-    private boolean isByWayOfAnotherNode(Target target, Visits.Arrival arrival) {
+    private boolean isByWayOfAnotherNode(Target target, SimulatedRequests.Arrival arrival) {
         boolean atRivalsNode = history.ran()
                 .anyMatch(one -> target.isWantedBy(one.image())
-                        && (one.image().guarded
+                        && (one.image().hasAccessControl
                                 ? one.node().equals(arrival.container().node())
                                 : one.node().equals(arrival.trail().getFirst())));
         return !atRivalsNode && Collections.disjoint(arrival.trail(), history.lostState);

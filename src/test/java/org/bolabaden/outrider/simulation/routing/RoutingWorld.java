@@ -266,7 +266,7 @@ final class RoutingWorld {
         if (!rounds(MAX_ROUNDS_TO_REST)) {
             throw new BrokenRule(RoutingRule.SAME_OWNERS, "the nodes do not come to rest");
         }
-        fleet.machines.forEach(machine -> machine.outrider.ifPresent(OutriderProcess::requireTrueVerdict));
+        fleet.machines.forEach(machine -> machine.outrider.ifPresent(OutriderProcess::requireTrueOverview));
     }
 
     /** Runs at most that many rounds, and returns true if one of them changed nothing. */

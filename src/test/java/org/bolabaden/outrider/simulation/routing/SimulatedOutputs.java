@@ -46,7 +46,7 @@ final class SimulatedOutputs {
     private final Machine machine;
     private final SimulatedFleet fleet;
     private final Instant begun;
-    private final SimulatedVerdict verdict;
+    private final SimulatedOverview overview;
     private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
 
     private Map<BackendId, BackendVerdict> verdicts = Map.of();
@@ -70,7 +70,7 @@ final class SimulatedOutputs {
         this.machine = machine;
         this.fleet = fleet;
         this.begun = fleet.now();
-        this.verdict = new SimulatedVerdict(machine, fleet);
+        this.overview = new SimulatedOverview(machine, fleet);
     }
 
     boolean check(OutriderProcess.Decision decided) {
@@ -108,8 +108,8 @@ final class SimulatedOutputs {
         // A check cannot tell which of the owner's containers has answered.
         DiscoveredRoute route = service.route().get();
         boolean answered = owner.labels().http().routers().values().stream()
-                .anyMatch(router ->
-                        router.rule().orElseThrow().answer(route.askedName(), route.path()) == Rule.Answer.YES);
+                .anyMatch(
+                        router -> router.rule().orElseThrow().match(route.askedName(), route.path()) == Rule.Match.YES);
         return answered ? BackendVerdict.Status.UP : BackendVerdict.Status.ABSENT;
     }
 
@@ -149,8 +149,8 @@ final class SimulatedOutputs {
         return true;
     }
 
-    void requireTrueVerdict(RoutingDecision routing) {
-        toRender.ifPresent(wanted -> verdict.requireTrue(routing, plan(wanted), verdicts, wanted.drains()));
+    void requireTrueOverview(RoutingDecision routing) {
+        toRender.ifPresent(wanted -> overview.requireTrue(routing, plan(wanted), verdicts, wanted.drains()));
     }
 
     private Plan plan(Wanted wanted) {

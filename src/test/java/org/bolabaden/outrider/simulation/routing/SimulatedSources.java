@@ -91,7 +91,7 @@ final class SimulatedSources {
                 machine.files,
                 new FleetRoutingInput.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
-                new FleetRoutingInput.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
+                new FleetRoutingInput.Connectivity(machine.state.hops, NodeLinkReport.WHOLE, dead),
                 new PassthroughObservedState(
                         machine.state.leases, loaded, unleased, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
@@ -104,7 +104,7 @@ final class SimulatedSources {
 
     private LatestPeerReports peers() {
         LatestPeerReports now = new LatestPeerReports(
-                part(NodeReport::offers),
+                part(NodeReport::routes),
                 part(NodeReport::containers),
                 part(NodeReport::ages),
                 part(NodeReport::gone),
@@ -112,7 +112,7 @@ final class SimulatedSources {
         if (!fleet.has(PlantedFault.CHANGES_FACTS_IN_PLACE)) {
             return now.with(holders());
         }
-        reused.offers().putAll(now.offers());
+        reused.routesByNode().putAll(now.routesByNode());
         reused.containers().putAll(now.containers());
         reused.ages().putAll(now.ages());
         return reused;
@@ -193,7 +193,7 @@ final class SimulatedSources {
         List<Object> before = List.of(loaded, unleased);
         ProxyDirectory asked =
                 fleet.has(PlantedFault.ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED) ? machine.written : machine.inTraefik();
-        loaded = asked.passed().stream().mapToLong(PassthroughRouters::mark).findFirst();
+        loaded = asked.passed().stream().mapToLong(PassthroughRouters::version).findFirst();
         if (machine.written.passesTo().isEmpty() && loaded.isEmpty()) {
             unleased = OrphanedRouterStatus.NONE;
         }

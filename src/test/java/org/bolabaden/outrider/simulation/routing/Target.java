@@ -9,12 +9,12 @@ enum Target {
     DATABASE;
 
     /** Returns the containers that a client whom all access control lets in may reach from that node. */
-    List<Visits.Arrival> ofStaff(Visits visits, Machine entry) {
+    List<SimulatedRequests.Arrival> ofStaff(SimulatedRequests visits, Machine entry) {
         return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStaff(path()));
     }
 
     /** Returns the containers that a client whom all access control refuses may reach from that node. */
-    List<Visits.Arrival> ofStranger(Visits visits, Machine entry) {
+    List<SimulatedRequests.Arrival> ofStranger(SimulatedRequests visits, Machine entry) {
         return this == DATABASE ? visits.ofPort(entry) : visits.of(entry, Request.ofStranger(path()));
     }
 

@@ -19,20 +19,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StateFileTest {
-    private static final StateFile<Visits> VISITS = StateFile.of(Visits.class, "visits");
+    private static final StateFile<Requests> REQUESTS = StateFile.of(Requests.class, "visits");
 
     @TempDir
     Path directory;
 
-    record Visits(String siteName, int total, List<Visit> all, List<Note> notes, Optional<Instant> until)
+    record Requests(String siteName, int total, List<Request> all, List<Note> notes, Optional<Instant> until)
             implements JsonRecord {}
 
-    record Visit(Instant at) {}
+    record Request(Instant at) {}
 
     record Note(Instant at) implements SkipIfInvalidRecord {}
 
-    private Visits read(String content) throws IOException {
-        return VISITS.read(Files.writeString(directory.resolve("visits.json"), content), visits -> visits)
+    private Requests read(String content) throws IOException {
+        return REQUESTS.read(Files.writeString(directory.resolve("visits.json"), content), requests -> requests)
                 .orElseThrow();
     }
 
@@ -49,7 +49,7 @@ class StateFileTest {
 
     @Test
     void aMissingFileHasNoContent() throws IOException {
-        assertThat(VISITS.read(directory.resolve("none.json"), visits -> visits))
+        assertThat(REQUESTS.read(directory.resolve("none.json"), requests -> requests))
                 .isEmpty();
     }
 
@@ -62,7 +62,7 @@ class StateFileTest {
                 "{\"site_name\": null, \"total\": null, \"all\": null, \"until\": null}"
             })
     void missingKeysAreEmptyAndUnknownKeysAreIgnored(String content) throws IOException {
-        assertThat(read(content)).isEqualTo(new Visits("", 0, List.of(), List.of(), Optional.empty()));
+        assertThat(read(content)).isEqualTo(new Requests("", 0, List.of(), List.of(), Optional.empty()));
     }
 
     @ParameterizedTest
@@ -80,20 +80,20 @@ class StateFileTest {
         assertThatThrownBy(() -> read(content))
                 .isInstanceOf(IOException.class)
                 .hasMessage(file + " does not hold visits: " + key + " is missing or invalid");
-        assertThat(VISITS.readIfIntact(file, visits -> visits)).isEmpty();
+        assertThat(REQUESTS.readIfIntact(file, requests -> requests)).isEmpty();
     }
 
     @Test
     void onlyTheInvalidEntriesOfASkippableListAreLeftOut() throws IOException {
         assertThat(read("{\"notes\": [1, null, {}, {\"at\": [[]]}, {\"at\": \"1970-01-01T00:00:00Z\"}], \"total\": 3}"))
-                .isEqualTo(new Visits("", 3, List.of(), List.of(new Note(Instant.EPOCH)), Optional.empty()));
+                .isEqualTo(new Requests("", 3, List.of(), List.of(new Note(Instant.EPOCH)), Optional.empty()));
     }
 
     @Test
     void theFileIsWrittenIntoANewDirectoryForItsOwnerAlone() throws IOException {
         Path file = directory.resolve("new/visits.json");
 
-        VISITS.write(file, new Visits("a", 1, List.of(new Visit(Instant.EPOCH)), List.of(), Optional.empty()));
+        REQUESTS.write(file, new Requests("a", 1, List.of(new Request(Instant.EPOCH)), List.of(), Optional.empty()));
 
         assertThat(file)
                 .hasContent(

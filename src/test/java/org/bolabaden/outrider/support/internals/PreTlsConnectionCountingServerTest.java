@@ -72,7 +72,7 @@ class PreTlsConnectionCountingServerTest {
 
     private static String shownBy(HttpServer server, Pki pki) throws GeneralSecurityException, IOException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, PemFiles.authorities(pki.authority()), null);
+        context.init(null, PemFiles.cas(pki.ca()), null);
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", server.actualPort())) {
             socket.startHandshake();
             return socket.getSession().getPeerPrincipal().getName();

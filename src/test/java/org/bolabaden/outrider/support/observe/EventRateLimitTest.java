@@ -71,7 +71,7 @@ class EventRateLimitTest {
     void ofWhatIsSingularOrAnErrorAHundredAreToldAtOnceAndTheOthersCounted() {
         assertThat(admitted(Event.info("registry_loaded"), 1_000)).isEqualTo(EventRateLimit.MANY_AT_ONCE);
         assertThat(admitted(Event.error("broken").backend("a:80"), 1_000)).isEqualTo(EventRateLimit.MANY_AT_ONCE);
-        pass(EventRateLimit.TOLD_AFTER);
+        pass(EventRateLimit.SUMMARY_DELAY);
 
         assertThat(suppression.due(now))
                 .extracting(Event::reason)
@@ -85,7 +85,7 @@ class EventRateLimitTest {
     void whatWasSuppressedIsToldOnceWithinAMinute() {
         admitted(down("a:80"), 32);
         assertThat(suppression.due(now)).isEmpty();
-        pass(EventRateLimit.TOLD_AFTER);
+        pass(EventRateLimit.SUMMARY_DELAY);
 
         assertThat(suppression.due(now))
                 .containsExactly(Event.warn("events_suppressed")
@@ -94,7 +94,7 @@ class EventRateLimitTest {
                         .change("up", "down")
                         .reason("suppressed 22 backend_down event(s) over the rate limit; the last one: refused"));
         assertThat(suppression.due(now)).isEmpty();
-        assertThat(EventRateLimit.TOLD_AFTER).isLessThan(Duration.ofMinutes(1));
+        assertThat(EventRateLimit.SUMMARY_DELAY).isLessThan(Duration.ofMinutes(1));
     }
 
     @Test

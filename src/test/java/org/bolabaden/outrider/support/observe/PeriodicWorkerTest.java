@@ -14,47 +14,47 @@ class PeriodicWorkerTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofMillis(1);
 
-    private final AtomicInteger turns = new AtomicInteger();
+    private final AtomicInteger iterations = new AtomicInteger();
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
 
-    private PeriodicWorker worker(Duration timeout, PeriodicWorker.Turn turn) {
-        PeriodicWorker worker = new PeriodicWorker("worker", LONG, SHORT, timeout, turn, faults::add);
+    private PeriodicWorker worker(Duration timeout, PeriodicWorker.Iteration iteration) {
+        PeriodicWorker worker = new PeriodicWorker("worker", LONG, SHORT, timeout, iteration, faults::add);
         worker.start();
         return worker;
     }
 
     @Test
-    void newsEndsAPause() {
+    void aWakeUpEndsAPause() {
         try (PeriodicWorker worker = worker(LONG, () -> {
-            turns.incrementAndGet();
+            iterations.incrementAndGet();
             return LONG;
         })) {
-            await().until(() -> turns.get() == 1);
+            await().until(() -> iterations.get() == 1);
             worker.wake();
-            await().until(() -> turns.get() == 2);
+            await().until(() -> iterations.get() == 2);
         }
     }
 
     @Test
     void aBugIsToldOnceAndTheWorkGoesOn() {
         try (PeriodicWorker worker = worker(LONG, () -> {
-            if (turns.incrementAndGet() < 10) {
-                throw new IllegalStateException("turn " + turns.get());
+            if (iterations.incrementAndGet() < 10) {
+                throw new IllegalStateException("turn " + iterations.get());
             }
             return LONG;
         })) {
-            await().until(() -> turns.get() == 10);
+            await().until(() -> iterations.get() == 10);
             assertThat(faults).hasSize(1).first().hasToString("java.lang.IllegalStateException: turn 1");
             assertThat(worker.heartbeat().fault(System.nanoTime())).isEmpty();
         }
     }
 
     @Test
-    void closingWaitsForTheTurnAtWorkAndInterruptsOneThatTakesTooLong() {
+    void closingWaitsForTheIterationAtWorkAndInterruptsOneThatTakesTooLong() {
         CountDownLatch never = new CountDownLatch(1);
         AtomicInteger interrupted = new AtomicInteger();
         PeriodicWorker worker = worker(Duration.ofMillis(50), () -> {
-            turns.incrementAndGet();
+            iterations.incrementAndGet();
             try {
                 never.await();
             } catch (InterruptedException stop) {
@@ -63,16 +63,16 @@ class PeriodicWorkerTest {
             }
             return LONG;
         });
-        await().until(() -> turns.get() == 1);
+        await().until(() -> iterations.get() == 1);
 
         worker.close();
 
         await().until(() -> interrupted.get() == 1);
-        assertThat(turns).hasValue(1);
+        assertThat(iterations).hasValue(1);
     }
 
     @Test
-    void aTroubleIsToldWhenItBeginsAndWhenItIsOver() {
+    void aFaultIsToldWhenItBeginsAndWhenItIsOver() {
         List<Event> told = new CopyOnWriteArrayList<>();
         TrackedFault fault = new TrackedFault(told::add);
 

@@ -19,12 +19,13 @@ class RestingWorkerTest {
     private final BlockingQueue<Integer> seen = new LinkedBlockingQueue<>();
 
     private PeriodicWorker started(Duration pause, Consumer<PeriodicWorker> end) {
-        PeriodicWorker.Turn turn = () -> {
+        PeriodicWorker.Iteration iteration = () -> {
             seen.add(input.get());
             end.accept(PeriodicWorker.current().orElseThrow());
             return pause;
         };
-        PeriodicWorker worker = new PeriodicWorker("resting", HOUR, pause, Duration.ZERO, turn, _ -> {}, _ -> HOUR);
+        PeriodicWorker worker =
+                new PeriodicWorker("resting", HOUR, pause, Duration.ZERO, iteration, _ -> {}, _ -> HOUR);
         worker.start();
         return worker;
     }
@@ -41,15 +42,15 @@ class RestingWorkerTest {
 
     @Test
     void anEqualValueEndsNoRest() throws InterruptedException {
-        assertNoSecondTurn(Duration.ZERO, 0);
+        assertNoSecondIteration(Duration.ZERO, 0);
     }
 
     @Test
     void aChangeDoesNotShortenTheUsualPause() throws InterruptedException {
-        assertNoSecondTurn(HOUR, 1);
+        assertNoSecondIteration(HOUR, 1);
     }
 
-    private void assertNoSecondTurn(Duration pause, int value) throws InterruptedException {
+    private void assertNoSecondIteration(Duration pause, int value) throws InterruptedException {
         try (var _ = started(pause, PeriodicWorker::mayRest)) {
             assertThat(seen.poll(1, TimeUnit.MINUTES)).isZero();
             input.set(value);
@@ -65,7 +66,7 @@ class RestingWorkerTest {
     }
 
     @Test
-    void aTurnWithWorkUnderWayIsFollowedByNoRest() {
+    void anIterationWithWorkUnderWayIsFollowedByNoRest() {
         try (var _ = started(Duration.ofMillis(5), _ -> {})) {
             await().until(() -> seen.size() > 2);
         }
@@ -77,6 +78,6 @@ class RestingWorkerTest {
                 .allSatisfy(unchanged ->
                         assertThat(IdleBackoff.after(unchanged)).isLessThanOrEqualTo(unchanged.dividedBy(10)));
         assertThat(IdleBackoff.after(Duration.ofSeconds(19))).isZero();
-        assertThat(IdleBackoff.after(HOUR)).isEqualTo(IdleBackoff.MAX);
+        assertThat(IdleBackoff.after(HOUR)).isEqualTo(IdleBackoff.MAX_REST);
     }
 }

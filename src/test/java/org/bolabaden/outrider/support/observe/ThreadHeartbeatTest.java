@@ -42,7 +42,7 @@ class ThreadHeartbeatTest {
     }
 
     @Test
-    void aThreadThatHasNotBeatenForLongerThanATurnMayTakeIsStuck() {
+    void aThreadThatHasNotBeatenForLongerThanAnIterationMayTakeIsStuck() {
         thread.start();
         assertThat(pulse.fault(inSeconds(61))).contains("has been stuck for 61 s");
         assertThat(pulse.name()).isEqualTo("applier");

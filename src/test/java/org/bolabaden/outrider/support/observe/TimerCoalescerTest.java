@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TimerCoalescerTest {
     private static final long PERIOD = 1_000;
-    private static final long TURN = 3;
+    private static final long ITERATION = 3;
 
     @Test
     void aPauseIsNeverLongerThanItsPeriodAndAtMostATwentiethShorter() {
@@ -21,10 +21,10 @@ class TimerCoalescerTest {
                 .containsOnly(0L);
     }
 
-    private static long wakeUpAfter(int turns, long start) {
+    private static long wakeUpAfter(int iterations, long start) {
         long now = start;
-        for (int turn = 0; turn < turns; turn++) {
-            now += TURN + TimerCoalescer.pause(PERIOD, now + TURN);
+        for (int iteration = 0; iteration < iterations; iteration++) {
+            now += ITERATION + TimerCoalescer.pause(PERIOD, now + ITERATION);
         }
         return now;
     }

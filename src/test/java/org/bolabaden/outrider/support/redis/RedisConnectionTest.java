@@ -89,7 +89,7 @@ class RedisConnectionTest {
     }
 
     @Test
-    void answersComeInTheOrderOfTheQuestions() throws Exception {
+    void repliesComeInTheOrderOfTheCommands() throws Exception {
         try (ServerSocket server = saying("+one\r\n-ERR two\r\n")) {
             RedisConnection connection = open(server);
             List<Future<Reply>> responses = new CopyOnWriteArrayList<>();

@@ -43,9 +43,9 @@ class SystemTrustManagerTest {
     @BeforeAll
     static void authorities(@TempDir Path place) throws IOException, GeneralSecurityException {
         Pki pki = new Pki(place.resolve("firm"));
-        firm = Files.readString(pki.authority());
+        firm = Files.readString(pki.ca());
         shop = PemFiles.chain(pki.issue("shop").certificate()).getFirst();
-        namesake = Files.readString(new Pki(place.resolve("other/firm")).authority());
+        namesake = Files.readString(new Pki(place.resolve("other/firm")).ca());
         TrustManagerFactory jdk = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         jdk.init((KeyStore) null);
         builtIn = List.of(((X509TrustManager) jdk.getTrustManagers()[0]).getAcceptedIssuers());

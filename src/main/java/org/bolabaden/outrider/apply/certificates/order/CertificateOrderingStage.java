@@ -41,27 +41,27 @@ import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
  * so that this node answers their challenges and tells them what it wants.
  */
 public final class CertificateOrderingStage implements Stage, CertificateOrderService {
-    private static final Duration AT_REST = Duration.ofMinutes(1);
+    private static final Duration IDLE_PAUSE = Duration.ofMinutes(1);
     private static final Duration CLOSING = Duration.ofSeconds(1);
-    private static final Duration MAX_ROUND = Duration.ofMinutes(20);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(20);
 
     private final FleetCertificateRepository fleet;
-    private final PeerAcmeAccountVerifier proofs;
+    private final PeerAcmeAccountVerifier verifier;
     private final Supplier<PlannedRouting> routing;
     private final Supplier<Optional<TraefikConfig>> traefik;
-    private final MemoizedResult<List<RequiredCertificate>> desired = new MemoizedResult<>();
+    private final MemoizedResult<List<RequiredCertificate>> required = new MemoizedResult<>();
     private final AcmeServerClock clock;
     private final OrderStateFiles files;
-    private final OrderEvents outcomes;
+    private final OrderEvents orderEvents;
     private final Http01ChallengeRoute challengeRoute;
-    private final Supplier<ChallengeSolverDependencies> challengeTypes;
+    private final Supplier<ChallengeSolverDependencies> solverDependencies;
     private final PeriodicWorker orderer;
     private final PeriodicWorker follower;
     private volatile Optional<Configuration> running = Optional.empty();
-    private volatile Optional<OrderCoordinator> desk = Optional.empty();
+    private volatile Optional<OrderCoordinator> coordinator = Optional.empty();
     private volatile boolean working;
     // Only the ordering thread sets this field.
-    private volatile Optional<OrderRunner> rounds = Optional.empty();
+    private volatile Optional<OrderRunner> runner = Optional.empty();
 
     /**
      * Creates the stage without ordering anything.
@@ -72,7 +72,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
      */
     public CertificateOrderingStage(
             FleetCertificateRepository fleet,
-            PeerAcmeAccountVerifier proofs,
+            PeerAcmeAccountVerifier verifier,
             Supplier<PlannedRouting> routing,
             Supplier<Optional<TraefikConfig>> traefik,
             RouterWriter routers,
@@ -82,7 +82,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
             AcmeServerClock clock) {
         this(
                 fleet,
-                proofs,
+                verifier,
                 routing,
                 traefik,
                 routers,
@@ -95,7 +95,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
 
     CertificateOrderingStage(
             FleetCertificateRepository fleet,
-            PeerAcmeAccountVerifier proofs,
+            PeerAcmeAccountVerifier verifier,
             Supplier<PlannedRouting> routing,
             Supplier<Optional<TraefikConfig>> traefik,
             RouterWriter routers,
@@ -103,27 +103,28 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
             Vertx publicVertx,
             EventSink events,
             AcmeServerClock clock,
-            Supplier<ChallengeSolverDependencies> challengeTypes) {
+            Supplier<ChallengeSolverDependencies> solverDependencies) {
         this.fleet = fleet;
-        this.proofs = proofs;
+        this.verifier = verifier;
         this.routing = routing;
         this.traefik = traefik;
         this.clock = clock;
-        this.challengeTypes = challengeTypes;
+        this.solverDependencies = solverDependencies;
         this.files = new OrderStateFiles(stateDirectory, events);
-        this.outcomes = new OrderEvents(events);
+        this.orderEvents = new OrderEvents(events);
         this.challengeRoute = new Http01ChallengeRoute(publicVertx, routers, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
-        this.orderer = new PeriodicWorker("certificate-orders", MAX_ROUND, AT_REST, Duration.ZERO, this::order, fault);
+        this.orderer =
+                new PeriodicWorker("certificate-orders", MAX_ITERATION, IDLE_PAUSE, Duration.ZERO, this::order, fault);
         this.follower = new PeriodicWorker(
-                "certificate-challenges", AT_REST.multipliedBy(2), AT_REST, Duration.ZERO, this::follow, fault);
+                "certificate-challenges", IDLE_PAUSE.multipliedBy(2), IDLE_PAUSE, Duration.ZERO, this::follow, fault);
     }
 
     @Override
-    public void configure(Configuration now) {
-        running = Optional.of(now);
-        if (!working && settings(now).isPresent()) {
+    public void configure(Configuration configuration) {
+        running = Optional.of(configuration);
+        if (!working && settings(configuration).isPresent()) {
             working = true;
             follower.start();
             orderer.start();
@@ -131,8 +132,11 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
         changed();
     }
 
-    private static Optional<CertificateSettings> settings(Configuration of) {
-        return of.settings().certificates().filter(settings -> settings.email().isPresent());
+    private static Optional<CertificateSettings> settings(Configuration configuration) {
+        return configuration
+                .settings()
+                .certificates()
+                .filter(settings -> settings.email().isPresent());
     }
 
     @Override
@@ -144,74 +148,81 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
     }
 
     /**
-     * Orders the certificates that are due, and returns the pause until the next iteration. Only this thread replaces the
-     * {@link OrderCoordinator} when the settings change, so that this never happens while a certificate is issued.
+     * Orders the certificates that are due, and returns the pause until the next iteration. Only this thread replaces
+     * the {@link OrderCoordinator} when the settings change, so that this never happens while a certificate is issued.
      */
     private Duration order() throws InterruptedException {
-        Configuration now = running.orElseThrow();
-        Optional<CertificateSettings> settings = settings(now);
+        Configuration configuration = running.orElseThrow();
+        Optional<CertificateSettings> settings = settings(configuration);
         if (settings.isEmpty()
-                ? desk.isPresent()
-                : desk.filter(open -> open.isFor(settings.get())).isEmpty()) {
-            desk = settings.map(other -> new OrderCoordinator(
-                    now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
+                ? coordinator.isPresent()
+                : coordinator.filter(current -> current.isFor(settings.get())).isEmpty()) {
+            coordinator = settings.map(other -> new OrderCoordinator(
+                    configuration.settings().node(), other, files, fleet, verifier, () -> required(other), clock));
             clock.set(Optional.empty());
-            rounds.ifPresent(OrderRunner::dropAll);
+            runner.ifPresent(OrderRunner::dropAll);
             follower.wake();
         }
-        if (rounds.isEmpty()) {
-            rounds = Optional.of(new OrderRunner(fleet, challengeTypes.get(), outcomes, follower::wake, orderer::wake));
+        if (runner.isEmpty()) {
+            runner = Optional.of(
+                    new OrderRunner(fleet, solverDependencies.get(), orderEvents, follower::wake, orderer::wake));
         }
-        desk.ifPresent(open -> open.account().registerIfDue());
-        outcomes.registration(desk.flatMap(open -> open.account().failure()));
-        Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings(), path(now)) : AT_REST;
-        outcomes.failing(desk.map(open ->
-                        OrderStatusList.failing(open.book(), open.watch().now()))
+        coordinator.ifPresent(current -> current.account().registerIfDue());
+        orderEvents.registration(
+                coordinator.flatMap(current -> current.account().failure()));
+        Duration pause = coordinator.isPresent()
+                ? runner.get().iterate(coordinator.get(), configuration.settings(), reachability(configuration))
+                : IDLE_PAUSE;
+        orderEvents.failing(coordinator
+                .map(current -> OrderStatusList.failing(
+                        current.planner(), current.poller().now()))
                 .orElse(Set.of()));
         return pause;
     }
 
-    private List<RequiredCertificate> wanted(CertificateSettings settings) {
-        Configuration now = running.orElseThrow();
+    private List<RequiredCertificate> required(CertificateSettings settings) {
+        Configuration configuration = running.orElseThrow();
         RequestedNames names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
-        return desired.of(
-                List.of(now, names, config, settings),
+        return required.of(
+                List.of(configuration, names, config, settings),
                 () -> RequiredCertificates.of(
-                        HostNamesNeedingCertificates.of(now, names, config),
-                        now.registry().nameOf(now.settings().node()),
-                        now.settings().dns(),
+                        HostNamesNeedingCertificates.of(configuration, names, config),
+                        configuration.registry().nameOf(configuration.settings().node()),
+                        configuration.settings().dns(),
                         OrderRateLimits.isLetsEncrypt(settings.directory().toString())));
     }
 
-    private AcmeChallengeReachability path(Configuration now) {
+    private AcmeChallengeReachability reachability(Configuration configuration) {
         return new AcmeChallengeReachability(
-                now.settings().traefik(),
+                configuration.settings().traefik(),
                 traefik.get().orElse(TraefikConfig.EMPTY),
-                !routing.get().passed().isEmpty());
+                !routing.get().passthrough().isEmpty());
     }
 
     private Duration follow() throws InterruptedException {
-        Optional<OrderCoordinator> open = desk;
-        open.ifPresentOrElse(OrderCoordinator::refresh, () -> fleet.publish(NodeCertificateInventory.NO_ORDERS));
-        Configuration now = running.orElseThrow();
+        Optional<OrderCoordinator> current = coordinator;
+        current.ifPresentOrElse(OrderCoordinator::refresh, () -> fleet.publish(NodeCertificateInventory.NO_ORDERS));
+        Configuration configuration = running.orElseThrow();
         challengeRoute.keep(
-                now,
-                path(now),
-                open.map(OrderCoordinator::book)
+                configuration,
+                reachability(configuration),
+                current.map(OrderCoordinator::planner)
                         .map(planner -> PendingHttp01Challenges.of(
                                 planner.report(), planner.input().peers()))
                         .orElseGet(TreeMap::new),
-                open.map(OrderCoordinator::book)
+                current.map(OrderCoordinator::planner)
                         .filter(planner -> PendingHttp01Challenges.needPort(
                                 planner.report(), planner.input().peers()))
                         .isPresent());
-        return AT_REST;
+        return IDLE_PAUSE;
     }
 
     @Override
     public List<Order> orders() {
-        return desk.map(open -> OrderStatusList.of(open.book(), open.watch().now()))
+        return coordinator
+                .map(current ->
+                        OrderStatusList.of(current.planner(), current.poller().now()))
                 .orElse(List.of());
     }
 
@@ -221,8 +232,9 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
 
     @Override
     public List<CertificateNames> renew(Optional<String> name) {
-        List<CertificateNames> sets = desk.map(
-                        open -> open.book().force(set -> name.map(set::covers).orElse(true)))
+        List<CertificateNames> sets = coordinator
+                .map(current ->
+                        current.planner().force(set -> name.map(set::covers).orElse(true)))
                 .orElse(List.of());
         changed();
         return sets;
@@ -233,11 +245,11 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
         meters.counters(
                 "outrider.certificate.orders",
                 "This node's certificate requests, by result.",
-                () -> desk.isPresent() ? outcomes.counts() : Map.of());
+                () -> coordinator.isPresent() ? orderEvents.counts() : Map.of());
         meters.gauge(
                 "outrider.certificate.orders.failing",
                 "Wanted certificates whose last request failed, at any node.",
-                () -> desk.map(open -> failing().count()));
+                () -> coordinator.map(current -> failing().count()));
     }
 
     @Override
@@ -248,7 +260,7 @@ public final class CertificateOrderingStage implements Stage, CertificateOrderSe
     @Override
     public void close() {
         orderer.close();
-        rounds.ifPresent(OrderRunner::cancelAll);
+        runner.ifPresent(OrderRunner::cancelAll);
         follower.stop(CLOSING);
         follower.close();
         challengeRoute.close();

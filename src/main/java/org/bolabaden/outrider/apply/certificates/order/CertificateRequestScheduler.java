@@ -59,12 +59,12 @@ final class CertificateRequestScheduler {
                 ahead.isEmpty() || from.at().isAfter(now)
                         ? from.state()
                         : "the next node to request it is " + ahead.getFirst().node());
-        return afterRivals(ownRetry().map(mine::orLater).orElse(mine));
+        return afterPeerClaims(ownRetry().map(mine::orLater).orElse(mine));
     }
 
     /** Returns when this node may order a certificate whose renewal an operator has forced here. */
     EarliestOrderTime forcedTurn() {
-        return afterRivals(new EarliestOrderTime(now, "an operator has forced its renewal")
+        return afterPeerClaims(new EarliestOrderTime(now, "an operator has forced its renewal")
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.FORCED)));
     }
 
@@ -72,7 +72,7 @@ final class CertificateRequestScheduler {
     Instant retestAt(Instant desired) {
         EarliestOrderTime mine = new EarliestOrderTime(desired, "")
                 .orLater(OrderRateLimits.earliest(names, own, input.heldFor(names), OrderRateLimits.Occasion.CHANGED));
-        return afterRivals(ownRetry().map(mine::orLater).orElse(mine)).at();
+        return afterPeerClaims(ownRetry().map(mine::orLater).orElse(mine)).at();
     }
 
     /**
@@ -86,11 +86,11 @@ final class CertificateRequestScheduler {
                         .isPresent());
     }
 
-    private EarliestOrderTime afterRivals(EarliestOrderTime mine) {
+    private EarliestOrderTime afterPeerClaims(EarliestOrderTime mine) {
         return input.peers().stream()
                 .flatMap(peer -> peer.claimOf(names, now).stream()
                         .map(claim -> new EarliestOrderTime(
-                                TimeMinMax.greatest(claim.end(), mine.at()),
+                                TimeMinMax.max(claim.end(), mine.at()),
                                 peer.activity(names, now).orElse(""))))
                 .findFirst()
                 .orElse(mine);
@@ -124,7 +124,7 @@ final class CertificateRequestScheduler {
     private Duration step(Instant from) {
         return input.heldFor(names)
                 .filter(held -> !held.isExpired(from))
-                .map(held -> TimeMinMax.least(
+                .map(held -> TimeMinMax.min(
                         STEP_IF_DUE, Duration.between(from, held.notAfter()).dividedBy(STEPS)))
                 .orElse(STEP_IF_MISSING);
     }
@@ -133,7 +133,7 @@ final class CertificateRequestScheduler {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
             return new EarliestOrderTime(
-                    TimeMinMax.greatest(failure.at().plus(wait), failure.retryAfter()),
+                    TimeMinMax.max(failure.at().plus(wait), failure.retryAfter()),
                     "this node is backing off after a" + " failed request");
         });
     }

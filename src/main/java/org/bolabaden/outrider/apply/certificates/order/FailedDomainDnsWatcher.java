@@ -20,7 +20,7 @@ final class FailedDomainDnsWatcher {
 
     private final Http01TokenFetcher fetcher;
     private final Runnable wake;
-    private Optional<Thread> looking = Optional.empty();
+    private Optional<Thread> lookupThread = Optional.empty();
     private Deadline next = Deadline.now();
 
     FailedDomainDnsWatcher(Http01TokenFetcher fetcher, Runnable wake) {
@@ -33,15 +33,15 @@ final class FailedDomainDnsWatcher {
         Map<CertificateNames, Http01SelfTestResult.Digest> tests = planner.failedTests();
         if (!tests.isEmpty()
                 && next.hasPassed()
-                && looking.filter(Thread::isAlive).isEmpty()) {
+                && lookupThread.filter(Thread::isAlive).isEmpty()) {
             next = Deadline.after(INTERVAL);
-            looking = Optional.of(
-                    Thread.ofPlatform().name("certificate-lookups").daemon().start(() -> look(tests, planner)));
+            lookupThread = Optional.of(
+                    Thread.ofPlatform().name("certificate-lookups").daemon().start(() -> lookUp(tests, planner)));
         }
         return !tests.isEmpty();
     }
 
-    private void look(Map<CertificateNames, Http01SelfTestResult.Digest> tests, OrderPlanner planner) {
+    private void lookUp(Map<CertificateNames, Http01SelfTestResult.Digest> tests, OrderPlanner planner) {
         try {
             for (Map.Entry<CertificateNames, Http01SelfTestResult.Digest> test : tests.entrySet()) {
                 List<InetAddress> now = fetcher.addresses(test.getKey().names().getFirst());

@@ -36,9 +36,9 @@ record FailedOrder(
     private static final Duration MAX_RETRY_AFTER = Duration.ofDays(7);
 
     FailedOrder {
-        retryAfter = TimeMinMax.least(retryAfter, at.plus(MAX_RETRY_AFTER));
+        retryAfter = TimeMinMax.min(retryAfter, at.plus(MAX_RETRY_AFTER));
         forgivenAt = challenge.isPresent()
-                ? TimeMinMax.least(forgivenAt, OrderRetryPolicy.allForgiven(at))
+                ? TimeMinMax.min(forgivenAt, OrderRetryPolicy.allForgiven(at))
                 : OrderRetryPolicy.likelyForgiven(at, count);
     }
 
@@ -60,7 +60,7 @@ record FailedOrder(
                 failure.reason(),
                 failure.remedy(),
                 failure.challenge(),
-                TimeMinMax.greatest(now, before.map(FailedOrder::forgivenAt).orElse(now))
+                TimeMinMax.max(now, before.map(FailedOrder::forgivenAt).orElse(now))
                         .plus(OrderRetryPolicy.FORGIVENESS));
     }
 }

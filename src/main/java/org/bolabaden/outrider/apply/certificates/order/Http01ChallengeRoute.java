@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * its output. Only one thread may use it.
  */
 final class Http01ChallengeRoute implements AutoCloseable {
-    private final Http01ChallengeServer listener;
+    private final Http01ChallengeServer server;
     private final RouterWriter writer;
     private final EventSink events;
     private Optional<String> fault = Optional.empty();
@@ -34,7 +34,7 @@ final class Http01ChallengeRoute implements AutoCloseable {
 
     Http01ChallengeRoute(Vertx vertx, RouterWriter writer, EventSink events) {
         this.writer = writer;
-        this.listener = new Http01ChallengeServer(vertx);
+        this.server = new Http01ChallengeServer(vertx);
         this.events = events;
     }
 
@@ -45,32 +45,32 @@ final class Http01ChallengeRoute implements AutoCloseable {
      */
     void keep(
             Configuration running,
-            AcmeChallengeReachability path,
+            AcmeChallengeReachability reachability,
             SortedMap<String, String> thumbprintsByName,
             boolean validating)
             throws InterruptedException {
         NodeSettings settings = running.settings();
         Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
-        List<Path> rendered = OutriderOwnedRouterFile.rendered(settings.templates());
-        listener.answerFor(thumbprintsByName, path);
+        List<Path> outputs = OutriderOwnedRouterFile.outputs(settings.templates());
+        server.answerFor(thumbprintsByName, reachability);
         try {
             if (at.isPresent()) {
-                listener.listen(at.get());
+                server.listen(at.get());
             } else {
-                listener.close();
+                server.close();
             }
             if (at.isPresent() && !thumbprintsByName.isEmpty()) {
-                routed = rendered;
+                routed = outputs;
                 writer.keep(
-                        rendered,
+                        outputs,
                         new AcmeHttp01ChallengeRouters(
-                                path,
+                                reachability,
                                 List.copyOf(thumbprintsByName.keySet()),
                                 forTraefik(at.get(), running),
                                 validating,
                                 addresses(running.registry())));
             } else {
-                writer.remove(rendered, OutriderOwnedRouterFile.ORDERS);
+                writer.remove(outputs, OutriderOwnedRouterFile.ORDERS);
                 routed = List.of();
             }
             fault = Optional.empty();
@@ -123,6 +123,6 @@ final class Http01ChallengeRoute implements AutoCloseable {
             report("the Traefik routers for ACME challenges could not be removed, and stay until"
                     + " Outrider runs again: " + failed.getMessage());
         }
-        listener.close();
+        server.close();
     }
 }

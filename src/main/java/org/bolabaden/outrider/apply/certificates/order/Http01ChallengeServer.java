@@ -47,18 +47,18 @@ final class Http01ChallengeServer implements AutoCloseable {
     private record Open(Endpoint at, HttpServer server) {}
 
     /** Creates the listener without opening a port. */
-    Http01ChallengeServer(Vertx clients) {
-        this.vertx = clients;
+    Http01ChallengeServer(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     /**
      * Sets the names whose challenges are answered, each with the thumbprint of the ordering account, and the path by
      * which other requests may come.
      */
-    void answerFor(Map<String, String> thumbprintsByName, AcmeChallengeReachability path) {
-        redirect = path.redirectOfAll();
+    void answerFor(Map<String, String> thumbprintsByName, AcmeChallengeReachability reachability) {
+        redirect = reachability.redirectOfAll();
         // Traefik goes on sending clients for a moment after the order.
-        defers = path.barrier() != AcmeChallengeReachability.Barrier.NONE;
+        defers = reachability.barrier() != AcmeChallengeReachability.Barrier.NONE;
         thumbprints = Map.copyOf(thumbprintsByName);
     }
 
@@ -68,13 +68,13 @@ final class Http01ChallengeServer implements AutoCloseable {
             Future<HttpServer> listening = vertx.createHttpServer(
                             new HttpServerOptions().setIdleTimeout(IDLE_SECONDS).setHttp2ClearTextEnabled(false))
                     .exceptionHandler(gone -> {})
-                    .requestHandler(this::answer)
+                    .requestHandler(this::respond)
                     .listen(at.port(), at.host());
             open = Optional.of(new Open(at, VertxHttpClient.await(listening, DEADLINE)));
         }
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         Matcher challenge = CHALLENGE.matcher(String.valueOf(request.path()));
         String host = Objects.requireNonNullElse(request.getHeader("Host"), "").replaceFirst("\\.?(:[0-9]+)?$", "");
         String thumbprint = thumbprints.get(host.toLowerCase(Locale.ROOT));

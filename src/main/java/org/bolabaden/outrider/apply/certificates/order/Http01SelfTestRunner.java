@@ -65,10 +65,10 @@ final class Http01SelfTestRunner {
     }
 
     /** Returns what the tests have found wrong so far. */
-    Map<CertificateNames, String> findings() {
-        Map<CertificateNames, String> findings = new HashMap<>();
-        tests.forEach((names, test) -> test.finding().ifPresent(found -> findings.put(names, found)));
-        return findings;
+    Map<CertificateNames, String> faults() {
+        Map<CertificateNames, String> faults = new HashMap<>();
+        tests.forEach((names, test) -> test.fault().ifPresent(found -> faults.put(names, found)));
+        return faults;
     }
 
     /** Ends the test and forgets its result. */

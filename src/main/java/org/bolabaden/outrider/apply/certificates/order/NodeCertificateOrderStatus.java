@@ -58,7 +58,7 @@ public record NodeCertificateOrderStatus(
     Optional<String> activity(CertificateNames names, Instant now) {
         return claimOf(names, now)
                 .map(held -> node + " is requesting it"
-                        + Optional.ofNullable(held.findings().get(names))
+                        + Optional.ofNullable(held.faults().get(names))
                                 .map(found -> ", but " + found)
                                 .orElse(""));
     }

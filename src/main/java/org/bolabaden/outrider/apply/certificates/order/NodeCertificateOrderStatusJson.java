@@ -57,17 +57,17 @@ record NodeCertificateOrderStatusJson(
                             .map(set -> new ClaimedSet(
                                     text(set.names()),
                                     set.byDns(),
-                                    Optional.ofNullable(claim.findings().get(set.names()))))
+                                    Optional.ofNullable(claim.faults().get(set.names()))))
                             .toList(),
                     claim.needsPort() ? Optional.of(true) : Optional.empty());
         }
 
         OrderInProgressAnnouncement toClaim() {
-            Map<CertificateNames, String> findings = new HashMap<>();
+            Map<CertificateNames, String> faults = new HashMap<>();
             sets.stream()
                     .limit(MAX_CLAIMED)
                     .forEach(one -> one.finding()
-                            .ifPresent(text -> findings.put(set(one.names()), PrintableText.line(text, MAX_TEXT))));
+                            .ifPresent(text -> faults.put(set(one.names()), PrintableText.line(text, MAX_TEXT))));
             return new OrderInProgressAnnouncement(
                     instant(since),
                     begun,
@@ -75,7 +75,7 @@ record NodeCertificateOrderStatusJson(
                             .limit(MAX_CLAIMED)
                             .map(one -> new RequiredCertificate(set(one.names()), one.dns()))
                             .toList(),
-                    findings,
+                    faults,
                     port.orElse(false));
         }
     }

@@ -37,34 +37,35 @@ record OrderAttempt(
             Optional<Http01Solver> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
             throws InterruptedException {
         Optional<FailedOrder> refusal =
-                coordinator.book().report().historyOf(names).refusal();
+                coordinator.planner().report().historyOf(names).refusal();
         boolean refusedByDns = refusal.filter(FailedOrder::isByDns).isPresent();
-        boolean dnsFirst = http.map(responses -> !refusedByDns
-                        && (refusal.isPresent() || !responses.test().passed()))
+        boolean dnsFirst = http.map(solver ->
+                        !refusedByDns && (refusal.isPresent() || !solver.test().passed()))
                 .orElse(true);
-        List<ChallengeSolver> kinds = new ArrayList<>();
+        List<ChallengeSolver> solvers = new ArrayList<>();
         if (dnsFirst && texts.isPresent()) {
-            boolean missing = held().filter(
-                            one -> !one.facts().isExpired(coordinator.watch().now()))
+            boolean missing = held().filter(certificate -> !certificate
+                            .metadata()
+                            .isExpired(coordinator.poller().now()))
                     .isEmpty();
             int refusals = refusal.map(last -> refusedByDns ? last.count() : last.count() - 1)
                     .orElse(0);
             Dns01Solver.Waiting waiting = new Dns01Solver.Waiting(propagation, missing && refusals <= 0, refusals);
-            kinds.add(new Dns01Solver(names, texts.get(), waiting, http.map(Http01Solver::test)));
+            solvers.add(new Dns01Solver(names, texts.get(), waiting, http.map(Http01Solver::test)));
         }
-        http.ifPresent(kinds::add);
-        return tryInTurn(kinds);
+        http.ifPresent(solvers::add);
+        return tryInOrder(solvers);
     }
 
     /** Goes on to the next kind only after a failure that the CA has not counted. */
-    private Optional<PendingCaValidation> tryInTurn(List<ChallengeSolver> kinds) throws InterruptedException {
+    private Optional<PendingCaValidation> tryInOrder(List<ChallengeSolver> solvers) throws InterruptedException {
         OrderException last = OrderException.local(
                 "'dns:' was removed from watcher.yaml during the certificate request", AcmeErrorTranslator.TRIED_AGAIN);
-        for (ChallengeSolver kind : kinds) {
+        for (ChallengeSolver solver : solvers) {
             try {
-                return Optional.of(place(kind));
+                return Optional.of(place(solver));
             } catch (OrderException failure) {
-                last = explained(failure, kind);
+                last = explained(failure, solver);
             }
             if (last.kind() != OrderException.Kind.LOCAL) {
                 break;
@@ -78,7 +79,7 @@ record OrderAttempt(
         boolean placed = false;
         try {
             solver.prepare();
-            coordinator.book().placing(names, coordinator.watch().now());
+            coordinator.planner().placing(names, coordinator.poller().now());
             AcmeOrder order = coordinator
                     .account()
                     .registered()
@@ -94,7 +95,7 @@ record OrderAttempt(
 
     /** Has the certificate issued if the validation has passed, and records the result. */
     void finish(PendingCaValidation ended) throws InterruptedException {
-        try (ChallengeSolver solver = ended.answers()) {
+        try (ChallengeSolver solver = ended.solver()) {
             try {
                 issue(ended);
             } catch (OrderException failure) {
@@ -127,11 +128,11 @@ record OrderAttempt(
     private void issue(PendingCaValidation ended) throws OrderException, InterruptedException {
         ended.requirePassed();
         keep(ended);
-        coordinator.book().asking(names);
+        coordinator.planner().issuing(names);
         coordinator.refresh();
         take(
-                ended.order().finish(coordinator.book().report().node()),
-                ended.answers().type(),
+                ended.order().finish(coordinator.planner().report().node()),
+                ended.solver().type(),
                 ended.age());
     }
 
@@ -141,9 +142,10 @@ record OrderAttempt(
                 .keep(new UnfinishedOrder(
                         ended.order().handle(),
                         coordinator.account().id(),
-                        ended.answers().type(),
-                        held().map(one -> one.facts().fingerprint()).orElse(""),
-                        coordinator.watch().now()));
+                        ended.solver().type(),
+                        held().map(certificate -> certificate.metadata().fingerprint())
+                                .orElse(""),
+                        coordinator.poller().now()));
     }
 
     /**
@@ -154,12 +156,12 @@ record OrderAttempt(
             Optional<AcmeOrder.Issued> issued = coordinator
                     .account()
                     .registered()
-                    .collect(order.handle(), coordinator.book().report().node());
+                    .collect(order.handle(), coordinator.planner().report().node());
             if (issued.isPresent()) {
                 take(
                         issued.get(),
                         order.challenge(),
-                        Duration.between(order.since(), coordinator.watch().now()));
+                        Duration.between(order.since(), coordinator.poller().now()));
             } else {
                 coordinator.unfinished().polled(names, Duration.ZERO);
             }
@@ -181,18 +183,18 @@ record OrderAttempt(
         }
         coordinator.unfinished().drop(names);
         coordinator
-                .book()
+                .planner()
                 .issued(
                         names,
-                        before.map(CertificateWithKey::facts),
+                        before.map(CertificateWithKey::metadata),
                         issued.replaces(),
-                        coordinator.watch().now());
-        events.issued(issued.certificate().facts(), challenge, took);
+                        coordinator.poller().now());
+        events.issued(issued.certificate().metadata(), challenge, took);
     }
 
     /** Records that the attempt has failed. */
     void failed(OrderException failure) {
-        coordinator.book().failed(names, failure, coordinator.watch().now());
+        coordinator.planner().failed(names, failure, coordinator.poller().now());
         events.failed(names, failure);
     }
 
@@ -200,14 +202,14 @@ record OrderAttempt(
      * Returns the id of the certificate to replace. The CA lets only the account that ordered a certificate replace it.
      */
     private Optional<String> replaced() {
-        NodeName self = coordinator.book().report().node();
-        return held().filter(held -> held.facts().origin().equals(CertificateOrigin.orderedBy(self)))
+        NodeName self = coordinator.planner().report().node();
+        return held().filter(held -> held.metadata().origin().equals(CertificateOrigin.orderedBy(self)))
                 .flatMap(held -> RenewalInfoCertificateId.of(held.chain().getFirst()));
     }
 
     private Optional<CertificateWithKey> held() {
         return fleet.held().stream()
-                .filter(one -> one.facts().names().equals(names))
+                .filter(certificate -> certificate.metadata().names().equals(names))
                 .findFirst();
     }
 }

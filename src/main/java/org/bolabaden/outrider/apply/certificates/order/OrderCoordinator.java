@@ -23,12 +23,12 @@ import org.bolabaden.outrider.fleet.certificates.PeerCertificateStatus;
  */
 final class OrderCoordinator {
     private final CertificateSettings settings;
-    private final RenewalInfoPoller watch;
+    private final RenewalInfoPoller poller;
     private final OrderPlanner planner;
     private final OrderStateFiles files;
     private final FleetCertificateRepository fleet;
-    private final PeerAcmeAccountVerifier proofs;
-    private final Supplier<List<RequiredCertificate>> desired;
+    private final PeerAcmeAccountVerifier verifier;
+    private final Supplier<List<RequiredCertificate>> required;
     private Map<String, Optional<NodeCertificateOrderStatus>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
@@ -41,17 +41,17 @@ final class OrderCoordinator {
             CertificateSettings settings,
             OrderStateFiles files,
             FleetCertificateRepository fleet,
-            PeerAcmeAccountVerifier proofs,
-            Supplier<List<RequiredCertificate>> desired,
+            PeerAcmeAccountVerifier verifier,
+            Supplier<List<RequiredCertificate>> required,
             AcmeServerClock clock) {
         this.settings = settings;
         this.files = files;
         this.fleet = fleet;
-        this.proofs = proofs;
-        this.desired = desired;
+        this.verifier = verifier;
+        this.required = required;
         this.account = new AcmeAccount(settings, files);
         this.unfinished = new UnfinishedOrders(files);
-        this.watch = new RenewalInfoPoller(account.client(), clock);
+        this.poller = new RenewalInfoPoller(account.client(), clock);
         this.planner = new OrderPlanner(files.read(
                 NodeCertificateOrderStatus.empty(node, settings.directory().toString(), account.thumbprint())));
     }
@@ -81,11 +81,11 @@ final class OrderCoordinator {
         return files;
     }
 
-    RenewalInfoPoller watch() {
-        return watch;
+    RenewalInfoPoller poller() {
+        return poller;
     }
 
-    OrderPlanner book() {
+    OrderPlanner planner() {
         return planner;
     }
 
@@ -96,23 +96,23 @@ final class OrderCoordinator {
     synchronized void refresh() {
         List<NodeCertificateInventory> peerReports = fleet.peers().stream()
                 .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
-                .flatMap(peer -> peer.report().stream())
+                .flatMap(peer -> peer.inventory().stream())
                 .toList();
-        planner.see(
+        planner.update(
                 new OrderPlannerInput(
-                        desired.get(),
+                        required.get(),
                         fleet.held().stream()
-                                .map(CertificateWithKey::facts)
-                                .collect(Collectors.toMap(CertificateMetadata::names, facts -> facts)),
+                                .map(CertificateWithKey::metadata)
+                                .collect(Collectors.toMap(CertificateMetadata::names, metadata -> metadata)),
                         peerReports.stream()
                                 .flatMap(report -> report.held().stream())
                                 .distinct()
                                 .toList(),
                         reports(peerReports),
-                        watch.windows()),
-                watch.now());
+                        poller.windows()),
+                poller.now());
         files.save(planner.toKeep());
-        String text = proofs.added(NodeCertificateOrderStatusJson.write(planner.report()));
+        String text = verifier.added(NodeCertificateOrderStatusJson.write(planner.report()));
         if (!text.equals(published)) {
             published = text;
             fleet.publish(text);
@@ -124,7 +124,7 @@ final class OrderCoordinator {
         Map<String, Optional<NodeCertificateOrderStatus>> now = new LinkedHashMap<>();
         peerReports.stream()
                 .map(NodeCertificateInventory::orders)
-                .filter(proofs::holdsFor)
+                .filter(verifier::holdsFor)
                 .forEach(orders -> now.computeIfAbsent(
                         orders,
                         text -> before.containsKey(text)

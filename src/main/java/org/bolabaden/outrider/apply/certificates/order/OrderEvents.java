@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class OrderEvents {
     private final EventSink events;
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
-    private final Map<CertificateNames, String> told = new ConcurrentHashMap<>();
+    private final Map<CertificateNames, String> reported = new ConcurrentHashMap<>();
     private boolean registrationFails;
 
     OrderEvents(EventSink events) {
@@ -52,7 +52,7 @@ final class OrderEvents {
     void failed(CertificateNames names, OrderException failure) {
         boolean local = failure.kind() == OrderException.Kind.LOCAL;
         counts.merge(local ? "failed" : "refused", 1L, Long::sum);
-        if (!failure.reason().equals(told.put(names, failure.reason())) || !local) {
+        if (!failure.reason().equals(reported.put(names, failure.reason())) || !local) {
             events.emit(Event.warn("certificate_order_failed")
                     .reason(names + ": " + failure.reason() + "; " + failure.remedy()));
         }
@@ -63,7 +63,7 @@ final class OrderEvents {
      * ones, which still fail.
      */
     void failing(Set<CertificateNames> sets) {
-        if (told.keySet().retainAll(sets) && told.isEmpty()) {
+        if (reported.keySet().retainAll(sets) && reported.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered")
                     .reason("this node's certificate requests are no longer failing"));
         }

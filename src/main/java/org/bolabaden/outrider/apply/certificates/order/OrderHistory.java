@@ -34,8 +34,8 @@ final class OrderHistory {
         return stuck;
     }
 
-    void hear(Map<CertificateNames, IssuanceHistory> told, Instant now) {
-        told.forEach((names, more) -> {
+    void merge(Map<CertificateNames, IssuanceHistory> reported, Instant now) {
+        reported.forEach((names, more) -> {
             IssuanceHistory recent = more.equals(history.get(names)) ? IssuanceHistory.EMPTY : recent(more, now);
             if (!recent.equals(IssuanceHistory.EMPTY) && (history.size() < MAX_SETS || history.containsKey(names))) {
                 history.merge(names, recent, IssuanceHistory::merge);
@@ -65,7 +65,7 @@ final class OrderHistory {
     void issued(CertificateNames names, boolean first, boolean exempt, Instant now) {
         // A success cancels a refusal only if it is later, so it is dated at least one second after it.
         Instant at = refusal(names)
-                .map(failure -> TimeMinMax.greatest(now, failure.at().plusSeconds(1)))
+                .map(failure -> TimeMinMax.max(now, failure.at().plusSeconds(1)))
                 .orElse(now);
         stuck.remove(names);
         add(

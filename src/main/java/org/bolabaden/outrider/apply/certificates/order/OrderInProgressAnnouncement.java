@@ -15,21 +15,21 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
  *
  * @param begun whether the node has finished waiting for competing announcements
  * @param sets the certificates that are left
- * @param findings what the running self-tests have found wrong so far, each with its remedy
+ * @param faults what the running self-tests have found wrong so far, each with its remedy
  * @param needsPort whether a validation is under way for which the nodes must go round the middlewares at port 80
  */
 record OrderInProgressAnnouncement(
         Instant since,
         boolean begun,
         List<RequiredCertificate> sets,
-        Map<CertificateNames, String> findings,
+        Map<CertificateNames, String> faults,
         boolean needsPort) {
     /** How long the other nodes wait for a node that orders. */
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     OrderInProgressAnnouncement {
         sets = List.copyOf(sets);
-        findings = Map.copyOf(findings);
+        faults = Map.copyOf(faults);
     }
 
     Instant end() {
@@ -37,7 +37,7 @@ record OrderInProgressAnnouncement(
     }
 
     OrderInProgressAnnouncement begin() {
-        return new OrderInProgressAnnouncement(since, true, sets, findings, needsPort);
+        return new OrderInProgressAnnouncement(since, true, sets, faults, needsPort);
     }
 
     OrderInProgressAnnouncement with(Map<CertificateNames, String> found, boolean port) {
@@ -50,7 +50,7 @@ record OrderInProgressAnnouncement(
                 sets.stream().filter(set -> kept.test(set.names())).toList();
         return left.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new OrderInProgressAnnouncement(since, begun, left, findings, needsPort));
+                : Optional.of(new OrderInProgressAnnouncement(since, begun, left, faults, needsPort));
     }
 
     boolean has(CertificateNames names) {

@@ -23,8 +23,8 @@ import org.bolabaden.outrider.fleet.certificates.CertificateMetadata;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 
 /**
- * One node's state and decisions in ordering certificates. It does no I/O: the time and all inputs come in as arguments.
- * The class is thread-safe.
+ * One node's state and decisions in ordering certificates. It does no I/O: the time and all inputs come in as
+ * arguments. The class is thread-safe.
  *
  * <p>A node first {@linkplain #claim announces} the certificates that it will order, and waits until its peers can have
  * heard that. It then tests and orders {@linkplain #claimed those that are left}, skipping those for which a peer's
@@ -38,7 +38,7 @@ final class OrderPlanner {
     // After this many certificates a node announces the rest anew, so that its peers hear the results before it spends
     // more
     // of a rate limit.
-    private static final int MAX_ASKED = 5;
+    private static final int MAX_ISSUED_PER_CLAIM = 5;
     // An order must start within this time after it was announced to the peers, so that it ends before they stop
     // waiting.
     private static final Duration LATEST_BEGIN = OrderInProgressAnnouncement.TIMEOUT.minus(AcmeClient.MAX_ORDER);
@@ -48,7 +48,7 @@ final class OrderPlanner {
     // Retries get only a part of the burst, so that many failing names hold up no new one.
     private static final int BURST_OF_RETRIES = 100;
 
-    private final OrderHistory memory;
+    private final OrderHistory history;
     private final Map<CertificateNames, Instant> noticed = new HashMap<>();
     private final Set<CertificateNames> forced = new HashSet<>();
     private final Set<CertificateNames> underWay = new HashSet<>();
@@ -57,8 +57,8 @@ final class OrderPlanner {
     private OrderPlannerInput input = new OrderPlannerInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<RequiredCertificate> needed = List.of();
     private Optional<OrderInProgressAnnouncement> claim = Optional.empty();
-    private Optional<CertificateNames> asking = Optional.empty();
-    private int askedSinceClaim;
+    private Optional<CertificateNames> issuing = Optional.empty();
+    private int issuedSinceClaim;
     private Instant ordersPaidAt = Instant.EPOCH;
 
     /**
@@ -67,31 +67,32 @@ final class OrderPlanner {
      */
     OrderPlanner(NodeCertificateOrderStatus saved) {
         identity = saved;
-        memory = new OrderHistory(saved.node(), saved.history());
+        history = new OrderHistory(saved.node(), saved.history());
         saved.claim()
                 .ifPresent(last -> last.sets().stream()
                         .limit(1)
-                        .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
+                        .forEach(
+                                set -> history.failed(set.names(), false, OrderException.interrupted(), last.since())));
     }
 
     /** Updates which certificates are needed and due, from those held, the required names and the peers' reports. */
-    synchronized void see(OrderPlannerInput latest, Instant now) {
+    synchronized void update(OrderPlannerInput latest, Instant now) {
         Map<CertificateNames, CertificateMetadata> before = input.held();
         input = latest;
         latest.peers().stream()
                 .filter(peer -> peer.ca().equals(identity.ca()))
-                .forEach(peer -> memory.hear(peer.history(), now));
-        needed = latest.needed(memory::failsByDns, now);
+                .forEach(peer -> history.merge(peer.history(), now));
+        needed = latest.needed(history::failsByDns, now);
         Set<CertificateNames> names = able(needed.stream());
         Set<CertificateNames> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
         forced.retainAll(names);
         noticed.keySet().retainAll(due);
         retests.keepOnly(due);
-        memory.stuck().keySet().removeIf(set -> !names.contains(set) || isMended(set, before));
-        due.forEach(set -> noticed.merge(set, now, TimeMinMax::least));
+        history.stuck().keySet().removeIf(set -> !names.contains(set) || isFixed(set, before));
+        due.forEach(set -> noticed.merge(set, now, TimeMinMax::min));
     }
 
-    private boolean isMended(CertificateNames names, Map<CertificateNames, CertificateMetadata> before) {
+    private boolean isFixed(CertificateNames names, Map<CertificateNames, CertificateMetadata> before) {
         return input.heldFor(names)
                 .filter(held -> !held.equals(before.get(names)))
                 .isPresent();
@@ -99,8 +100,8 @@ final class OrderPlanner {
 
     /** Drops outdated history, now that the CA has just confirmed the time. */
     synchronized void confirmed(Instant now) {
-        memory.forgetOld(now);
-        memory.stuck()
+        history.forgetOld(now);
+        history.stuck()
                 .values()
                 .removeIf(failure -> failure.at().isAfter(now.plus(OrderInProgressAnnouncement.TIMEOUT)));
     }
@@ -112,8 +113,8 @@ final class OrderPlanner {
                 identity.thumbprint(),
                 able(needed.stream()),
                 claim,
-                memory.stuck(),
-                memory.history());
+                history.stuck(),
+                history.history());
     }
 
     /**
@@ -121,7 +122,7 @@ final class OrderPlanner {
      */
     synchronized NodeCertificateOrderStatus toKeep() {
         return identity.remembering(
-                asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
+                issuing.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), history.history());
     }
 
     private static Set<CertificateNames> able(Stream<RequiredCertificate> sets) {
@@ -149,12 +150,13 @@ final class OrderPlanner {
     }
 
     private EarliestOrderTime turn(CertificateNames names, NodeCertificateOrderStatus own, Instant now) {
-        CertificateRequestScheduler queue = new CertificateRequestScheduler(names, own, input, now);
+        CertificateRequestScheduler scheduler = new CertificateRequestScheduler(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
-            return new EarliestOrderTime(TimeMinMax.greatest(dueAt(names), now.plusSeconds(1)), "");
+            return new EarliestOrderTime(TimeMinMax.max(dueAt(names), now.plusSeconds(1)), "");
         }
-        EarliestOrderTime turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
+        EarliestOrderTime turn =
+                since == null || forced.contains(names) ? scheduler.forcedTurn() : scheduler.turn(since);
         return turn.orLater(new EarliestOrderTime(
                 pace(names), "this node has reached the CA's three-hour rate limit, and retries later"));
     }
@@ -164,7 +166,7 @@ final class OrderPlanner {
     }
 
     private boolean isRetry(CertificateNames names) {
-        return memory.refusal(names).isPresent() && !forced.contains(names);
+        return history.refusal(names).isPresent() && !forced.contains(names);
     }
 
     private Instant dueAt(CertificateNames names) {
@@ -184,8 +186,7 @@ final class OrderPlanner {
                         retested(set.names())
                                 .map(refusal -> new CertificateRequestScheduler(set.names(), own, input, now)
                                         .retestAt(retests.due(set.names(), refusal)))
-                                .map(retest ->
-                                        TimeMinMax.least(turn.at(), TimeMinMax.greatest(retest, pace(set.names()))))
+                                .map(retest -> TimeMinMax.min(turn.at(), TimeMinMax.max(retest, pace(set.names()))))
                                 .orElse(turn.at())));
         return times;
     }
@@ -196,7 +197,7 @@ final class OrderPlanner {
      */
     private Optional<FailedOrder> retested(CertificateNames names) {
         return noticed.containsKey(names)
-                ? memory.refusal(names)
+                ? history.refusal(names)
                         .filter(refusal -> refusal.node().equals(identity.node())
                                 && refusal.test().isPresent())
                 : Optional.empty();
@@ -239,7 +240,7 @@ final class OrderPlanner {
     /** Returns true if this node has work that no valid announcement of its own covers. */
     synchronized boolean needsClaim(Instant now) {
         Optional<OrderInProgressAnnouncement> valid = validClaim(now);
-        return Stream.concat(setsUnderWay(), ready(now).stream().limit(MAX_CLAIMED - MAX_ASKED))
+        return Stream.concat(setsUnderWay(), ready(now).stream().limit(MAX_CLAIMED - MAX_ISSUED_PER_CLAIM))
                 .anyMatch(set -> valid.filter(held -> held.has(set.names())).isEmpty());
     }
 
@@ -253,7 +254,7 @@ final class OrderPlanner {
     }
 
     private Optional<OrderInProgressAnnouncement> validClaim(Instant now) {
-        return askedSinceClaim < MAX_ASKED
+        return issuedSinceClaim < MAX_ISSUED_PER_CLAIM
                 ? claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
                 : Optional.empty();
     }
@@ -273,9 +274,9 @@ final class OrderPlanner {
                         now,
                         false,
                         sets,
-                        claim.map(OrderInProgressAnnouncement::findings).orElse(Map.of()),
+                        claim.map(OrderInProgressAnnouncement::faults).orElse(Map.of()),
                         claim.filter(OrderInProgressAnnouncement::needsPort).isPresent()));
-        askedSinceClaim = 0;
+        issuedSinceClaim = 0;
         return claim.isPresent();
     }
 
@@ -294,9 +295,9 @@ final class OrderPlanner {
      * Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if
      * that is a change.
      */
-    synchronized boolean found(Map<CertificateNames, String> findings, boolean needsPort) {
+    synchronized boolean found(Map<CertificateNames, String> faults, boolean needsPort) {
         Optional<OrderInProgressAnnouncement> before = claim;
-        claim = claim.map(held -> held.with(findings, needsPort));
+        claim = claim.map(held -> held.with(faults, needsPort));
         return !claim.equals(before);
     }
 
@@ -339,13 +340,13 @@ final class OrderPlanner {
     /** Records that an order is about to be sent to the CA. */
     synchronized void placing(CertificateNames names, Instant now) {
         underWay.add(names);
-        ordersPaidAt = TimeMinMax.greatest(ordersPaidAt, now).plus(PER_ORDER);
+        ordersPaidAt = TimeMinMax.max(ordersPaidAt, now).plus(PER_ORDER);
     }
 
     /** Records that the CA is about to be asked to issue the certificate. */
-    synchronized void asking(CertificateNames names) {
-        asking = Optional.of(names);
-        askedSinceClaim++;
+    synchronized void issuing(CertificateNames names) {
+        issuing = Optional.of(names);
+        issuedSinceClaim++;
     }
 
     /**
@@ -361,12 +362,12 @@ final class OrderPlanner {
                 && before.map(old -> input.windows().get(old.fingerprint()))
                         .filter(window -> now.isAfter(window.start()) && now.isBefore(window.end()))
                         .isPresent();
-        memory.issued(names, before.isEmpty(), exempt, now);
+        history.issued(names, before.isEmpty(), exempt, now);
         done(names);
     }
 
     synchronized void failed(CertificateNames names, OrderException failure, Instant now) {
-        memory.failed(names, input.heldFor(names).isEmpty(), failure, now);
+        history.failed(names, input.heldFor(names).isEmpty(), failure, now);
         done(names);
     }
 
@@ -377,7 +378,7 @@ final class OrderPlanner {
 
     private void withdraw(CertificateNames names) {
         underWay.remove(names);
-        asking = Optional.empty();
+        issuing = Optional.empty();
         claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));
     }
 
@@ -390,7 +391,7 @@ final class OrderPlanner {
     /** Withdraws this node's announcement of certificate orders, so that its peers no longer wait for it. */
     synchronized void release() {
         underWay.clear();
-        asking = Optional.empty();
+        issuing = Optional.empty();
         claim = Optional.empty();
     }
 }

@@ -15,14 +15,14 @@ import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 /**
  * What a node knows when it decides which certificates to order, besides its own {@link NodeCertificateOrderStatus}.
  *
- * @param desired the certificates that this node's registry and discovery need
+ * @param required the certificates that this node's registry and discovery need
  * @param held the certificates that this node holds
  * @param heldByPeers the certificates of the peers that answer
  * @param peers the reports of those peers that also order
  * @param windows the renewal windows, by the certificate's fingerprint
  */
 public record OrderPlannerInput(
-        List<RequiredCertificate> desired,
+        List<RequiredCertificate> required,
         Map<CertificateNames, CertificateMetadata> held,
         List<CertificateMetadata> heldByPeers,
         List<NodeCertificateOrderStatus> peers,
@@ -39,16 +39,17 @@ public record OrderPlannerInput(
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
      */
     public List<RequiredCertificate> needed(Predicate<CertificateNames> failing, Instant now) {
-        List<CertificateNames> wildcards = desired.stream()
+        List<CertificateNames> wildcards = required.stream()
                 .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
                 .map(RequiredCertificate::names)
                 .toList();
         List<CertificateNames> others = Stream.concat(held.values().stream(), heldByPeers.stream())
-                .filter(one -> CertificateRanking.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
+                .filter(certificate ->
+                        CertificateRanking.isValid(certificate, now) && now.isBefore(RenewalTime.lastCall(certificate)))
                 .map(CertificateMetadata::names)
                 .distinct()
                 .toList();
-        return desired.stream()
+        return required.stream()
                 .filter(set -> !set.names().names().stream()
                         .allMatch(name ->
                                 others.stream().anyMatch(other -> !other.equals(set.names()) && other.covers(name))))
@@ -77,16 +78,16 @@ public record OrderPlannerInput(
     /** Returns true if this node holds a valid certificate for the host. */
     boolean isCovered(String host, Instant now) {
         return held.values().stream()
-                .anyMatch(one ->
-                        CertificateRanking.isValid(one, now) && one.names().covers(host));
+                .anyMatch(certificate -> CertificateRanking.isValid(certificate, now)
+                        && certificate.names().covers(host));
     }
 
     /** Returns true if a peer has a certificate that this node is about to fetch. */
     boolean peerHasBetter(CertificateNames names, Instant now) {
         return heldByPeers.stream()
-                .filter(one -> one.names().equals(names) && !one.isExpired(now))
-                .anyMatch(one -> heldFor(names)
-                        .filter(own -> CertificateRanking.at(now).compare(own, one) >= 0)
+                .filter(certificate -> certificate.names().equals(names) && !certificate.isExpired(now))
+                .anyMatch(certificate -> heldFor(names)
+                        .filter(own -> CertificateRanking.at(now).compare(own, certificate) >= 0)
                         .isEmpty());
     }
 }

@@ -62,7 +62,8 @@ final class OrderRateLimits {
             Optional<CertificateMetadata> held,
             Occasion occasion) {
         boolean forced = occasion == Occasion.FORCED;
-        // A wildcard may go beyond the rate limits for new certificates, because it is what ends the waiting of the other
+        // A wildcard may go beyond the rate limits for new certificates, because it is what ends the waiting of the
+        // other
         // names.
         int beyond = RequiredCertificate.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
         IssuanceHistory history = own.historyOf(names);
@@ -70,7 +71,7 @@ final class OrderRateLimits {
         List<EarliestOrderTime> limits = new ArrayList<>();
         history.refusal().map(failure -> backoff(failure, held, occasion)).ifPresent(limits::add);
         if (!forced) {
-            held.flatMap(one -> spacing(history, one)).ifPresent(limits::add);
+            held.flatMap(certificate -> spacing(history, certificate)).ifPresent(limits::add);
         }
         if (strict) {
             limits.add(perSet(history, held, forced));
@@ -102,7 +103,7 @@ final class OrderRateLimits {
                 switch (occasion) {
                     case DUE -> OrderRetryPolicy.unchanged(failure, held);
                     case CHANGED ->
-                        TimeMinMax.least(OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
+                        TimeMinMax.min(OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
                     case FORCED -> failure.at();
                 };
         return new EarliestOrderTime(
@@ -118,7 +119,7 @@ final class OrderRateLimits {
      */
     private static Optional<EarliestOrderTime> spacing(IssuanceHistory history, CertificateMetadata held) {
         return history.lastIssued()
-                .map(last -> last.plus(TimeMinMax.least(
+                .map(last -> last.plus(TimeMinMax.min(
                         DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
                 .map(at -> new EarliestOrderTime(
                         at,
@@ -136,7 +137,7 @@ final class OrderRateLimits {
         Instant urgent =
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
         return new EarliestOrderTime(
-                TimeMinMax.greatest(bucket(history.counted(), PER_SET), TimeMinMax.least(sparing, urgent)),
+                TimeMinMax.max(bucket(history.counted(), PER_SET), TimeMinMax.min(sparing, urgent)),
                 "waiting, to stay within the CA's rate limit for certificates with these names");
     }
 
@@ -148,10 +149,10 @@ final class OrderRateLimits {
     private static Instant bucket(List<Instant> counted, int capacity) {
         Instant full = Instant.EPOCH;
         for (Instant issued : counted) {
-            full = TimeMinMax.greatest(full, issued).plus(REFILL);
+            full = TimeMinMax.max(full, issued).plus(REFILL);
         }
         int oldest = counted.size() - (int) IssuanceHistory.KEPT.dividedBy(REFILL);
-        return TimeMinMax.greatest(
+        return TimeMinMax.max(
                 full.minus(REFILL.multipliedBy(capacity - 1L)),
                 oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(IssuanceHistory.KEPT));
     }

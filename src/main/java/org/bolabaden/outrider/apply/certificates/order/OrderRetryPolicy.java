@@ -35,17 +35,17 @@ final class OrderRetryPolicy {
     /** Returns the time of the next attempt, if nothing changes. */
     static Instant unchanged(FailedOrder failure, Optional<CertificateMetadata> held) {
         int count = failure.count();
-        Duration wait = count <= USUAL.size() ? USUAL.get(Math.max(0, count - 1)) : longest(failure.at(), held);
+        Duration wait = count <= USUAL.size() ? USUAL.get(Math.max(0, count - 1)) : maxWait(failure.at(), held);
         if (failure.challenge().filter(FailedChallenge::promising).isPresent() && count <= 2 * EAGER_FAILURES) {
             wait = count <= EAGER_FAILURES ? PROMISING.after(count) : Duration.ofHours(1);
         }
-        return TimeMinMax.greatest(failure.at().plus(wait), allowed(failure, AT_ONCE - 1));
+        return TimeMinMax.max(failure.at().plus(wait), allowed(failure, AT_ONCE - 1));
     }
 
     /** Returns the time of the next attempt, if the self-test shows that something has changed. */
     static Instant changed(FailedOrder failure) {
         Duration wait = failure.count() <= 2 * EAGER_FAILURES ? Duration.ZERO : BETWEEN_LATE_CHANGES;
-        return TimeMinMax.greatest(failure.at().plus(wait), allowed(failure, AT_ONCE));
+        return TimeMinMax.max(failure.at().plus(wait), allowed(failure, AT_ONCE));
     }
 
     /** Returns the time from which one more failure leaves at most this many unforgiven. */
@@ -54,9 +54,10 @@ final class OrderRetryPolicy {
     }
 
     /** Returns a day, but less around a certificate's expiry, when a site is about to go down or just has. */
-    private static Duration longest(Instant failed, Optional<CertificateMetadata> held) {
-        return held.map(one -> Duration.between(failed, one.notAfter()).abs().dividedBy(4))
-                .map(part -> TimeMinMax.greatest(USUAL.getLast(), TimeMinMax.least(part, DAY)))
+    private static Duration maxWait(Instant failed, Optional<CertificateMetadata> held) {
+        return held.map(certificate ->
+                        Duration.between(failed, certificate.notAfter()).abs().dividedBy(4))
+                .map(part -> TimeMinMax.max(USUAL.getLast(), TimeMinMax.min(part, DAY)))
                 .orElse(DAY);
     }
 

@@ -23,9 +23,9 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Does the slow work of ordering certificates: queries the CA, announces to the peers which certificates
- * this node will order, has them tested, and orders them. An iteration places or finishes one order at most. The self-tests
- * and the validations run side by side meanwhile, so that no name waits for those of another. It blocks the single
- * thread that uses it.
+ * this node will order, has them tested, and orders them. An iteration places or finishes one order at most. The
+ * self-tests and the validations run side by side meanwhile, so that no name waits for those of another. It blocks the
+ * single thread that uses it.
  */
 final class OrderRunner {
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
@@ -43,12 +43,12 @@ final class OrderRunner {
     private static final int MAX_DOUBTFUL = 40;
 
     private final FleetCertificateRepository fleet;
-    private final ChallengeSolverDependencies challengeTypes;
+    private final ChallengeSolverDependencies solverDependencies;
     private final OrderEvents events;
     private final Runnable claimsChanged;
     private final Http01SelfTestRunner tests;
     private final PendingCaValidations validations;
-    private final FailedDomainDnsWatcher addresses;
+    private final FailedDomainDnsWatcher dnsWatcher;
     private final Deadline started = Deadline.now();
     private Deadline nextCleaning = Deadline.now();
 
@@ -59,25 +59,25 @@ final class OrderRunner {
      */
     OrderRunner(
             FleetCertificateRepository fleet,
-            ChallengeSolverDependencies challengeTypes,
+            ChallengeSolverDependencies solverDependencies,
             OrderEvents events,
             Runnable claimsChanged,
             Runnable wake) {
         this.fleet = fleet;
-        this.challengeTypes = challengeTypes;
+        this.solverDependencies = solverDependencies;
         this.events = events;
         this.claimsChanged = claimsChanged;
-        this.tests = new Http01SelfTestRunner(challengeTypes.fetcher(), wake);
+        this.tests = new Http01SelfTestRunner(solverDependencies.fetcher(), wake);
         this.validations = new PendingCaValidations(wake);
-        this.addresses = new FailedDomainDnsWatcher(challengeTypes.fetcher(), wake);
+        this.dnsWatcher = new FailedDomainDnsWatcher(solverDependencies.fetcher(), wake);
     }
 
     /**
      * Does the ordering work that is due, and returns the pause before the next iteration.
      *
-     * @param path how a challenge gets through this node's Traefik
+     * @param reachability how a challenge gets through this node's Traefik
      */
-    Duration round(OrderCoordinator coordinator, NodeSettings settings, AcmeChallengeReachability path)
+    Duration iterate(OrderCoordinator coordinator, NodeSettings settings, AcmeChallengeReachability reachability)
             throws InterruptedException {
         if (awaitsPeers(settings.peers().interval())) {
             return SECOND;
@@ -85,25 +85,25 @@ final class OrderRunner {
         coordinator.refresh();
         removeLeftovers(coordinator, settings);
         collectOne(coordinator);
-        boolean watching = addresses.follow(coordinator.book());
+        boolean watching = dnsWatcher.follow(coordinator.planner());
         try {
             List<RequiredCertificate> claimed = claim(coordinator, settings);
-            tests.follow(claimed, coordinator.book().report());
-            validations.keepOnly(coordinator.book().underWay());
-            if (coordinator.book().found(tests.findings(), validations.needPort())) {
+            tests.follow(claimed, coordinator.planner().report());
+            validations.keepOnly(coordinator.planner().underWay());
+            if (coordinator.planner().found(tests.faults(), validations.needPort())) {
                 publishClaims(coordinator);
             }
             if (!claimed.isEmpty()) {
-                return finishOne(coordinator) || placeOne(claimed, coordinator, settings, path)
+                return finishOne(coordinator) || placeOne(claimed, coordinator, settings, reachability)
                         ? Duration.ZERO
                         : SECOND;
             }
         } catch (RuntimeException bug) {
-            coordinator.book().release();
+            coordinator.planner().release();
             dropAll();
             throw bug;
         }
-        return coordinator.watch().askOneWindow(ordered(coordinator))
+        return coordinator.poller().askOneWindow(ordered(coordinator))
                 ? Duration.ZERO
                 : coordinator
                         .unfinished()
@@ -117,8 +117,8 @@ final class OrderRunner {
                 .unfinished()
                 .dropOutdated(
                         coordinator.account(),
-                        coordinator.book().input().held(),
-                        coordinator.watch().now());
+                        coordinator.planner().input().held(),
+                        coordinator.poller().now());
         coordinator.unfinished().due(collectable(coordinator)).ifPresent(order -> {
             attempt(order.handle().names(), coordinator).collect(order);
             publishClaims(coordinator);
@@ -130,8 +130,9 @@ final class OrderRunner {
         if (coordinator.unfinished().isEmpty()) {
             return Set.of();
         }
-        Set<CertificateNames> names = new HashSet<>(coordinator.book().report().able());
-        names.removeAll(coordinator.book().underWay());
+        Set<CertificateNames> names =
+                new HashSet<>(coordinator.planner().report().able());
+        names.removeAll(coordinator.planner().underWay());
         return names;
     }
 
@@ -153,7 +154,7 @@ final class OrderRunner {
                 && validations.isEmpty()
                 && !coordinator.files().texts().isEmpty()) {
             nextCleaning = Deadline.after(MAX_PAUSE);
-            Optional<ChallengeTxtRecords> texts = challengeTypes.texts(settings, coordinator.files());
+            Optional<ChallengeTxtRecords> texts = solverDependencies.texts(settings, coordinator.files());
             if (texts.isPresent()) {
                 texts.get().removeLeftovers();
             }
@@ -177,13 +178,13 @@ final class OrderRunner {
      */
     private boolean confirmTime(OrderCoordinator coordinator) {
         try {
-            coordinator.watch().askTime();
-            coordinator.book().confirmed(coordinator.watch().now());
+            coordinator.poller().askTime();
+            coordinator.planner().confirmed(coordinator.poller().now());
             return true;
         } catch (OrderException unreachable) {
             coordinator
-                    .book()
-                    .ready(coordinator.watch().now())
+                    .planner()
+                    .ready(coordinator.poller().now())
                     .forEach(set -> attempt(set.names(), coordinator).failed(unreachable));
             return false;
         } finally {
@@ -197,19 +198,19 @@ final class OrderRunner {
      */
     private List<RequiredCertificate> claim(OrderCoordinator coordinator, NodeSettings settings)
             throws InterruptedException {
-        OrderPlanner planner = coordinator.book();
+        OrderPlanner planner = coordinator.planner();
         Optional<OrderInProgressAnnouncement> before = planner.report().claim();
-        if ((planner.needsClaim(coordinator.watch().now())
-                        || coordinator.watch().isTimeOld())
+        if ((planner.needsClaim(coordinator.poller().now())
+                        || coordinator.poller().isTimeOld())
                 && confirmTime(coordinator)
-                && planner.claim(coordinator.watch().now())) {
+                && planner.claim(coordinator.poller().now())) {
             publishClaims(coordinator);
             // Wait until each peer can have heard which certificates this node is about to order, and any earlier
             // such announcement of a peer can have arrived here.
-            Thread.sleep(hearing(settings));
+            Thread.sleep(announcementDelay(settings));
             coordinator.refresh();
         }
-        List<RequiredCertificate> claimed = planner.claimed(coordinator.watch().now());
+        List<RequiredCertificate> claimed = planner.claimed(coordinator.poller().now());
         if (!planner.report().claim().equals(before)) {
             publishClaims(coordinator);
         }
@@ -217,7 +218,7 @@ final class OrderRunner {
     }
 
     /** Returns the time in which this node's announcement reaches every peer. */
-    private Duration hearing(NodeSettings settings) {
+    private Duration announcementDelay(NodeSettings settings) {
         return fleet.peers().isEmpty()
                 ? Duration.ZERO
                 : settings.peers().interval().multipliedBy(2).plusMillis(500);
@@ -247,9 +248,9 @@ final class OrderRunner {
             List<RequiredCertificate> claimed,
             OrderCoordinator coordinator,
             NodeSettings settings,
-            AcmeChallengeReachability path)
+            AcmeChallengeReachability reachability)
             throws InterruptedException {
-        Set<CertificateNames> underWay = coordinator.book().underWay();
+        Set<CertificateNames> underWay = coordinator.planner().underWay();
         Optional<RequiredCertificate> next = claimed.stream()
                 .filter(set -> !underWay.contains(set.names()))
                 .filter(set -> set.byDns() || tests.result(set.names()).isPresent())
@@ -262,36 +263,37 @@ final class OrderRunner {
         Optional<Http01SelfTestResult> test = tests.result(names);
         if (test.isEmpty()
                 || coordinator
-                        .book()
-                        .tested(names, test.get().digest(), coordinator.watch().now())) {
+                        .planner()
+                        .tested(names, test.get().digest(), coordinator.poller().now())) {
             boolean refused =
-                    coordinator.book().report().historyOf(names).refusal().isPresent();
+                    coordinator.planner().report().historyOf(names).refusal().isPresent();
             attempt(names, coordinator)
                     .begin(
-                            test.map(result -> httpAnswers(result, refused, settings, path)),
-                            challengeTypes.texts(settings, coordinator.files()),
-                            challengeTypes.propagation())
+                            test.map(result -> httpSolver(result, refused, settings, reachability)),
+                            solverDependencies.texts(settings, coordinator.files()),
+                            solverDependencies.propagation())
                     .ifPresent(validation -> validations.start(names, validation));
         }
         afterStep(names, coordinator);
         return true;
     }
 
-    private Http01Solver httpAnswers(
-            Http01SelfTestResult test, boolean refused, NodeSettings settings, AcmeChallengeReachability path) {
-        Optional<Duration> takeover = Http01Solver.needsPort(path.barrier(), test, refused)
-                ? Optional.of(hearing(settings).plus(challengeTypes.fetcher().loading()))
+    private Http01Solver httpSolver(
+            Http01SelfTestResult test, boolean refused, NodeSettings settings, AcmeChallengeReachability reachability) {
+        Optional<Duration> takeover = Http01Solver.needsPort(reachability.barrier(), test, refused)
+                ? Optional.of(announcementDelay(settings)
+                        .plus(solverDependencies.fetcher().loading()))
                 : Optional.empty();
-        return new Http01Solver(test, path.obstacle(), takeover);
+        return new Http01Solver(test, reachability.obstacle(), takeover);
     }
 
     private void afterStep(CertificateNames names, OrderCoordinator coordinator) {
-        if (coordinator.book().report().claim().isEmpty()) {
+        if (coordinator.planner().report().claim().isEmpty()) {
             dropAll();
-        } else if (!coordinator.book().underWay().contains(names)) {
+        } else if (!coordinator.planner().underWay().contains(names)) {
             tests.drop(names);
         }
-        coordinator.book().found(tests.findings(), validations.needPort());
+        coordinator.planner().found(tests.faults(), validations.needPort());
         publishClaims(coordinator);
     }
 
@@ -304,17 +306,17 @@ final class OrderRunner {
     }
 
     private List<CertificateWithKey> ordered(OrderCoordinator coordinator) {
-        Set<CertificateNames> able = coordinator.book().report().able();
+        Set<CertificateNames> able = coordinator.planner().report().able();
         return fleet.held().stream()
-                .filter(one -> one.facts().origin().method() == CertificateOrigin.Method.ORDERED)
-                .filter(one -> able.contains(one.facts().names()))
+                .filter(certificate -> certificate.metadata().origin().method() == CertificateOrigin.Method.ORDERED)
+                .filter(certificate -> able.contains(certificate.metadata().names()))
                 .toList();
     }
 
     private static Duration pause(OrderCoordinator coordinator, Duration max) {
-        Instant now = coordinator.watch().now();
-        return coordinator.book().work(now).values().stream()
-                .map(at -> TimeMinMax.greatest(SECOND, Duration.between(now, at)))
-                .reduce(max, TimeMinMax::least);
+        Instant now = coordinator.poller().now();
+        return coordinator.planner().work(now).values().stream()
+                .map(at -> TimeMinMax.max(SECOND, Duration.between(now, at)))
+                .reduce(max, TimeMinMax::min);
     }
 }

@@ -64,7 +64,7 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
                 && input.heldFor(wildcard.names())
                         .filter(held -> !held.isExpired(now))
                         .isEmpty()
-                && input.desired().stream()
+                && input.required().stream()
                         .filter(set -> !set.byDns())
                         .map(set -> set.names().names().getFirst())
                         .allMatch(host -> !wildcard.names().covers(host) || input.isCovered(host, now));
@@ -72,8 +72,9 @@ record OrderStatusList(NodeCertificateOrderStatus own, OrderPlannerInput input, 
 
     /** A peer's wildcard is left out, because only that peer knows whether a name needs it. */
     private Stream<Order> ofPeers() {
-        Set<CertificateNames> listed =
-                input.desired().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
+        Set<CertificateNames> listed = input.required().stream()
+                .map(RequiredCertificate::names)
+                .collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
         for (NodeCertificateOrderStatus peer : input.peers()) {
             for (CertificateNames names : new TreeSet<>(peer.able())) {

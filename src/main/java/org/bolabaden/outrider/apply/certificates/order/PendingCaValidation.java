@@ -60,7 +60,7 @@ final class PendingCaValidation {
         }
     }
 
-    ChallengeSolver answers() {
+    ChallengeSolver solver() {
         return solver;
     }
 

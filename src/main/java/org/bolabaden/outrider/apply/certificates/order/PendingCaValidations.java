@@ -35,7 +35,7 @@ final class PendingCaValidations {
     /** Returns true while a validation runs for which the nodes must take port 80. */
     boolean needPort() {
         return running.values().stream()
-                .anyMatch(one -> !one.hasEnded() && one.answers().needsPort());
+                .anyMatch(one -> !one.hasEnded() && one.solver().needsPort());
     }
 
     /** Removes a validation that has ended, and returns it. The caller must close its responses. */
@@ -53,7 +53,7 @@ final class PendingCaValidations {
             if (!kept.contains(names)) {
                 running.remove(names);
                 validation.cancel();
-                validation.answers().close();
+                validation.solver().close();
             }
         });
     }

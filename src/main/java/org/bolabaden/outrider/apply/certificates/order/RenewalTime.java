@@ -33,7 +33,7 @@ final class RenewalTime {
                                 .dividedBy(2L * PLACES)
                                 .multipliedBy(place)))
                 .orElseGet(() -> certificate.notAfter().minus(life.dividedBy(life.compareTo(SHORT_LIFE) < 0 ? 2 : 3)));
-        return TimeMinMax.least(due, lastCall(certificate));
+        return TimeMinMax.min(due, lastCall(certificate));
     }
 
     /**
@@ -41,7 +41,7 @@ final class RenewalTime {
      * prevents an order for its names.
      */
     static Instant lastCall(CertificateMetadata certificate) {
-        return certificate.notAfter().minus(TimeMinMax.least(life(certificate).dividedBy(6), LAST_DAYS));
+        return certificate.notAfter().minus(TimeMinMax.min(life(certificate).dividedBy(6), LAST_DAYS));
     }
 
     static Duration life(CertificateMetadata certificate) {

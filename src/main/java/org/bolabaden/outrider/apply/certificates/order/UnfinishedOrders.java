@@ -92,7 +92,7 @@ final class UnfinishedOrders {
     /** Postpones the next poll, at least for as long as the CA has asked. */
     void polled(CertificateNames names, Duration retryAfter) {
         int count = nextPoll(names).earlier() + 1;
-        polls.put(names, new NextPoll(count, Deadline.after(TimeMinMax.greatest(POLLS.after(count), retryAfter))));
+        polls.put(names, new NextPoll(count, Deadline.after(TimeMinMax.max(POLLS.after(count), retryAfter))));
     }
 
     /** Returns the time until one of these names is due for a poll, or the limit if that is sooner. */
@@ -100,7 +100,7 @@ final class UnfinishedOrders {
         return orders.keySet().stream()
                 .filter(among::contains)
                 .map(names -> nextPoll(names).due().remaining())
-                .reduce(limit, TimeMinMax::least);
+                .reduce(limit, TimeMinMax::min);
     }
 
     private NextPoll nextPoll(CertificateNames names) {

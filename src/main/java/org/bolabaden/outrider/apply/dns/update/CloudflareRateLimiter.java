@@ -16,7 +16,7 @@ final class CloudflareRateLimiter {
 
     private final int max;
     private final long window;
-    private final Deque<Long> spent = new ArrayDeque<>();
+    private final Deque<Long> requestTimes = new ArrayDeque<>();
 
     CloudflareRateLimiter(int max, Duration window) {
         this.max = max;
@@ -40,13 +40,13 @@ final class CloudflareRateLimiter {
      * nanoseconds to wait.
      */
     long reserve(long now) {
-        while (!spent.isEmpty() && now - spent.peekFirst() >= window) {
-            spent.removeFirst();
+        while (!requestTimes.isEmpty() && now - requestTimes.peekFirst() >= window) {
+            requestTimes.removeFirst();
         }
-        if (spent.size() < max) {
-            spent.addLast(now);
+        if (requestTimes.size() < max) {
+            requestTimes.addLast(now);
             return 0;
         }
-        return window - (now - spent.peekFirst());
+        return window - (now - requestTimes.peekFirst());
     }
 }

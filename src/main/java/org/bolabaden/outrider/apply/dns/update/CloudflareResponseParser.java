@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 final class CloudflareResponseParser {
     private static final int NOT_FOUND = 404;
     private static final int TOO_MANY = 429;
-    private static final int MAX_TOLD = 300;
+    private static final int MAX_QUOTED = 300;
     private static final long MAX_PAUSE_SECONDS = 3_600;
     /** Cloudflare's error code for a record that does not exist, or no longer does. */
     private static final int GONE = 81044;
@@ -56,31 +56,31 @@ final class CloudflareResponseParser {
     }
 
     /** Returns the response's JSON if it reports success, and throws otherwise. */
-    static JsonNode judge(VertxHttpClient.Answer reply, CloudflareCredentials credentials) throws ZoneException {
-        JsonNode answer = json(reply.body());
-        if (reply.status() >= 200
-                && reply.status() < 300
-                && answer.path("success").asBoolean()) {
-            return answer;
+    static JsonNode parse(VertxHttpClient.Response response, CloudflareCredentials credentials) throws ZoneException {
+        JsonNode json = json(response.body());
+        if (response.status() >= 200
+                && response.status() < 300
+                && json.path("success").asBoolean()) {
+            return json;
         }
         List<Integer> codes = new ArrayList<>();
-        answer.path("errors").forEach(error -> codes.add(error.path("code").asInt()));
+        json.path("errors").forEach(error -> codes.add(error.path("code").asInt()));
         // Remove the token before the text is shortened, or part of it could remain at the cut.
         String message = PrintableText.line(
                 ProgramOutputRedactor.ofAny()
                         .shown(credentials.without(
-                                "Cloudflare: HTTP " + reply.status() + errorText(answer, reply.body()))),
-                MAX_TOLD);
-        if (reply.status() == TOO_MANY) {
+                                "Cloudflare: HTTP " + response.status() + errorText(json, response.body()))),
+                MAX_QUOTED);
+        if (response.status() == TOO_MANY) {
             throw ZoneException.limited(
-                    message + "; if it lasts, raise dns.interval, or see who else uses the account", pause(reply));
+                    message + "; if it lasts, raise dns.interval, or see who else uses the account", pause(response));
         }
         boolean conflict = codes.contains(GONE)
                 || codes.stream().anyMatch(TAKEN::contains)
-                || (reply.status() == NOT_FOUND && codes.isEmpty());
+                || (response.status() == NOT_FOUND && codes.isEmpty());
         throw conflict
                 ? ZoneException.conflict(message)
-                : ZoneException.limited(message + remedy(reply.status(), codes), pause(reply));
+                : ZoneException.limited(message + remedy(response.status(), codes), pause(response));
     }
 
     private static String remedy(int status, List<Integer> codes) {
@@ -103,9 +103,9 @@ final class CloudflareResponseParser {
     }
 
     /** Returns the errors of a response, including their chained causes. */
-    private static String errorText(JsonNode answer, String body) {
+    private static String errorText(JsonNode json, String body) {
         List<String> errors = new ArrayList<>();
-        answer.path("errors").forEach(error -> {
+        json.path("errors").forEach(error -> {
             errors.add(describe(error));
             error.path("error_chain").forEach(below -> errors.add(describe(below)));
         });
@@ -117,8 +117,8 @@ final class CloudflareResponseParser {
         return error.path("code").asText() + " " + error.path("message").asText();
     }
 
-    private static Optional<Duration> pause(VertxHttpClient.Answer reply) {
-        return reply.retryAfter()
+    private static Optional<Duration> pause(VertxHttpClient.Response response) {
+        return response.retryAfter()
                 .filter(text -> text.strip().matches("[0-9]{1,9}"))
                 .map(text -> Duration.ofSeconds(Math.min(Long.parseLong(text.strip()), MAX_PAUSE_SECONDS)));
     }

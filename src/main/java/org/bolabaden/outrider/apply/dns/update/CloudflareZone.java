@@ -38,21 +38,24 @@ final class CloudflareZone implements DnsZoneClient {
     private final Cloudflare settings;
     private final Map<String, String> environment;
     private final VertxHttpClient http;
-    private final CloudflareRateLimiter budget;
+    private final CloudflareRateLimiter rateLimiter;
     private final Set<String> aliases = new HashSet<>();
     private Optional<String> found = Optional.empty();
 
     CloudflareZone(
-            Cloudflare settings, Map<String, String> environment, VertxHttpClient http, CloudflareRateLimiter budget) {
+            Cloudflare settings,
+            Map<String, String> environment,
+            VertxHttpClient http,
+            CloudflareRateLimiter rateLimiter) {
         this.settings = settings;
         this.environment = environment;
         this.http = http;
-        this.budget = budget;
+        this.rateLimiter = rateLimiter;
     }
 
     @Override
     public List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException {
-        CloudflareCredentials credentials = secrets();
+        CloudflareCredentials credentials = credentials();
         String zone = zone(credentials, names);
         List<ZoneRecord> records = new ArrayList<>();
         aliases.clear();
@@ -76,7 +79,7 @@ final class CloudflareZone implements DnsZoneClient {
     }
 
     @Override
-    public Duration leastPause(int names, int nodes) {
+    public Duration minPause(int names, int nodes) {
         return CloudflareRateLimiter.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
     }
 
@@ -84,9 +87,9 @@ final class CloudflareZone implements DnsZoneClient {
             throws ZoneException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
         for (int page = 1; page <= MAX_PAGES; page++) {
-            JsonNode answer = call(credentials, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
-            answer.path("result").forEach(all::add);
-            if (page >= answer.path("result_info").path("total_pages").asInt(1)) {
+            JsonNode response = call(credentials, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
+            response.path("result").forEach(all::add);
+            if (page >= response.path("result_info").path("total_pages").asInt(1)) {
                 return all;
             }
         }
@@ -96,7 +99,7 @@ final class CloudflareZone implements DnsZoneClient {
 
     @Override
     public void apply(ZoneChange change) throws ZoneException, InterruptedException {
-        CloudflareCredentials credentials = secrets();
+        CloudflareCredentials credentials = credentials();
         String records =
                 "/zones/" + zone(credentials, List.of(change.record().key().name())) + "/dns_records";
         switch (change) {
@@ -158,7 +161,7 @@ final class CloudflareZone implements DnsZoneClient {
         return body.toString();
     }
 
-    private CloudflareCredentials secrets() throws ZoneException {
+    private CloudflareCredentials credentials() throws ZoneException {
         try {
             return CloudflareCredentials.read(settings, environment);
         } catch (IOException missing) {
@@ -201,23 +204,23 @@ final class CloudflareZone implements DnsZoneClient {
 
     /** Returns the id of the configured zone, or else of the zone that has the name. */
     String id(String name) throws ZoneException, InterruptedException {
-        return zone(secrets(), List.of(name));
+        return zone(credentials(), List.of(name));
     }
 
     /** Calls a path of the API. */
     JsonNode callApi(HttpMethod method, String path, String body) throws ZoneException, InterruptedException {
-        return call(secrets(), method, path, body);
+        return call(credentials(), method, path, body);
     }
 
     private JsonNode call(CloudflareCredentials credentials, HttpMethod method, String path, String body)
             throws ZoneException, InterruptedException {
-        budget.take();
+        rateLimiter.take();
         URI url = URI.create(settings.api().toString().replaceFirst("/$", "") + path);
         RequestOptions request = VertxHttpClient.request(method, url)
                 .putHeader("Authorization", "Bearer " + credentials.token())
                 .putHeader("Content-Type", "application/json");
         try {
-            return CloudflareResponseParser.judge(http.call(request, body), credentials);
+            return CloudflareResponseParser.parse(http.call(request, body), credentials);
         } catch (IOException silent) {
             throw ZoneException.because(credentials.without(settings.api().getHost() + ": " + silent.getMessage()));
         }

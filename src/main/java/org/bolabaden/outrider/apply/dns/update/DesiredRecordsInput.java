@@ -47,15 +47,15 @@ record DesiredRecordsInput(boolean drained, Optional<String> edge, Map<String, S
     }
 
     /** Returns this node's desired records. */
-    DesiredRecords wanted(String node, DnsSettings settings, Map<RecordType, DesiredRecord> addresses) {
-        Map<RecordKey, DesiredRecord> wishes = new HashMap<>();
+    DesiredRecords desired(String node, DnsSettings settings, Map<RecordType, DesiredRecord> addresses) {
+        Map<RecordKey, DesiredRecord> records = new HashMap<>();
         for (String name : settings.names()) {
             for (RecordType type : RecordType.values()) {
-                wishes.put(new RecordKey(name, type), wish(name, type, settings, addresses));
+                records.put(new RecordKey(name, type), wish(name, type, settings, addresses));
             }
         }
         return new DesiredRecords(
-                node, wishes, (int) settings.ttl().toSeconds(), settings.proxied(), settings.adopt(), dead);
+                node, records, (int) settings.ttl().toSeconds(), settings.proxied(), settings.adopt(), dead);
     }
 
     private DesiredRecord wish(

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -28,7 +28,7 @@ final class DnsEvents {
     void made(ZoneChange change) {
         RecordKey key = change.record().key();
         event(change.purpose(), key)
-                .ifPresent(event -> events.emit(event.reason(change.words() + ": " + change.reason())));
+                .ifPresent(event -> events.emit(event.reason(change.text() + ": " + change.reason())));
     }
 
     private Optional<Event> event(ZoneChange.Purpose purpose, RecordKey key) {
@@ -52,18 +52,18 @@ final class DnsEvents {
     /**
      * Reports the faults of the record sets after a pass over the zone. An unchanged fault is not reported again.
      */
-    void stand(List<DnsStatus.OfSet> sets) {
+    void reportFaults(List<DnsStatus.OfSet> sets) {
         List<Event> now = new ArrayList<>();
         for (DnsStatus.OfSet set : sets) {
             RecordSetPlan plan = set.plan();
-            eventName(plan.standing())
+            eventName(plan.state())
                     .ifPresent(name -> now.add(Event.warn(name).reason(plan.key() + ": " + plan.reason())));
         }
         warnings.update(now).begun().forEach(events::emit);
     }
 
-    private static Optional<String> eventName(Standing standing) {
-        return switch (standing) {
+    private static Optional<String> eventName(State state) {
+        return switch (state) {
             case REFUSED, LAST -> Optional.of("dns_refused");
             case UNKNOWN -> Optional.of("dns_address_unknown");
             case PUBLISHED, WITHDRAWN, WAITING, CHANGING -> Optional.empty();

@@ -23,11 +23,11 @@ final class DnsMessageCodec {
     /**
      * Builds an atomic update of a zone.
      *
-     * @param demands the prerequisites that must hold in the zone
+     * @param prerequisites the prerequisites that must hold in the zone
      * @param changes the records to add and remove
      */
-    static byte[] update(int id, String zone, List<DnsResourceRecord> demands, List<DnsResourceRecord> changes) {
-        return message(id, UPDATE, zone, DnsResourceRecord.SOA, demands, changes);
+    static byte[] update(int id, String zone, List<DnsResourceRecord> prerequisites, List<DnsResourceRecord> changes) {
+        return message(id, UPDATE, zone, DnsResourceRecord.SOA, prerequisites, changes);
     }
 
     private static byte[] message(
@@ -49,7 +49,7 @@ final class DnsMessageCodec {
      * @param tsig the signature; empty if there is none
      * @param unsigned the message without its signature, as it was signed
      */
-    record Answer(
+    record Response(
             int id,
             int rcode,
             boolean authoritative,
@@ -58,7 +58,7 @@ final class DnsMessageCodec {
             ImmutableByteArray unsigned) {}
 
     /** Parses a name server's response. */
-    static Answer read(byte[] message) throws IOException {
+    static Response read(byte[] message) throws IOException {
         try {
             ByteBuffer in = ByteBuffer.wrap(message);
             int id = in.getShort() & 0xffff;
@@ -86,7 +86,7 @@ final class DnsMessageCodec {
                     }
                 }
             }
-            return new Answer(
+            return new Response(
                     id,
                     flags & 0xf,
                     (flags & AUTHORITATIVE) != 0,

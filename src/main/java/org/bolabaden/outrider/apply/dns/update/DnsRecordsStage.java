@@ -30,19 +30,19 @@ public final class DnsRecordsStage implements Stage {
     // The deadline of an API call. Waiting longer for a hung API gains nothing, because the call is retried.
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     // The limit on a response's size. A page of 100 records is 60 kB.
-    private static final int MAX_ANSWER = 1_000_000;
+    private static final int MAX_RESPONSE = 1_000_000;
 
-    private final Seams seams;
-    private final Fitness fitness;
+    private final NodeInputs nodeInputs;
+    private final HealthInputs healthInputs;
     private final Vertx vertx;
     private final Map<String, String> environment;
     private final EventSink events;
     private final InstantSource clock;
-    private final DnsMetrics counts;
+    private final DnsMetrics metrics;
     // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
     // with an earlier address is not taken for another machine's.
-    private final DuplicateNodeNameResolver namesakes = new DuplicateNodeNameResolver();
-    private volatile @Nullable DnsUpdateWorker updater;
+    private final DuplicateNodeNameResolver duplicateNames = new DuplicateNodeNameResolver();
+    private volatile @Nullable DnsUpdateWorker worker;
 
     /**
      * The inputs that this stage gets from other stages.
@@ -52,48 +52,48 @@ public final class DnsRecordsStage implements Stage {
      * @param deadSince the nodes that a majority of all peers has seen dead without a break, and since when
      * @param nodes the number of nodes, including this one
      */
-    public record Seams(
+    public record NodeInputs(
             String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince, IntSupplier nodes) {}
 
     /**
      * What says whether this node is fit for clients.
      *
-     * @param belonging whether the fleet has removed this node
+     * @param membership whether the fleet has removed this node
      * @param unserved the names for which this node lacks a certificate
      * @param deadEdge why the proxy at which clients arrive is dead
      */
-    public record Fitness(
-            Supplier<Belonging> belonging, MissingCertificateCheck unserved, Supplier<Optional<String>> deadEdge) {}
+    public record HealthInputs(
+            Supplier<Membership> membership, MissingCertificateCheck unserved, Supplier<Optional<String>> deadEdge) {}
 
     /** Creates the stage. It maintains no records before {@link #follow} is called. */
     public DnsRecordsStage(
-            Seams seams,
-            Fitness fitness,
+            NodeInputs nodeInputs,
+            HealthInputs healthInputs,
             Vertx vertx,
             Map<String, String> environment,
             EventSink events,
             InstantSource clock,
             MeterRegistry meters) {
-        this.seams = seams;
-        this.fitness = fitness;
+        this.nodeInputs = nodeInputs;
+        this.healthInputs = healthInputs;
         this.vertx = vertx;
         this.environment = Map.copyOf(environment);
         this.events = events;
         this.clock = clock;
-        this.counts =
+        this.metrics =
                 new DnsMetrics(meters, () -> !status().map(DnsStatus::isRight).orElse(true));
     }
 
     /** Whether the fleet wants this node's records. */
-    public enum Belonging {
+    public enum Membership {
         /** The peers were not asked yet, so the zone is left as it is. */
         UNKNOWN,
         MEMBER,
         REMOVED
     }
 
-    static VertxHttpClient caller(Vertx vertx) {
-        return new VertxHttpClient(vertx, DEADLINE, MAX_ANSWER);
+    static VertxHttpClient httpClient(Vertx vertx) {
+        return new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE);
     }
 
     @Override
@@ -105,49 +105,49 @@ public final class DnsRecordsStage implements Stage {
      * Maintains the records of these settings from now on. If they are empty, it stops and leaves the zone as it is.
      */
     public synchronized void follow(Optional<DnsSettings> settings) {
-        DnsUpdateWorker before = updater;
+        DnsUpdateWorker before = worker;
         if (before != null && settings.filter(before.settings()::equals).isPresent()) {
             return;
         }
         close();
         if (settings.isEmpty()) {
-            updater = null;
-            counts.end();
+            worker = null;
+            metrics.end();
             return;
         }
-        counts.begin();
-        VertxHttpClient http = caller(vertx);
-        updater = new DnsUpdateWorker(
+        metrics.begin();
+        VertxHttpClient http = httpClient(vertx);
+        worker = new DnsUpdateWorker(
                 settings.get(),
-                seams,
-                new DnsUpdateWorker.Tools(
+                nodeInputs,
+                new DnsUpdateWorker.Context(
                         DnsZoneClient.of(settings.get(), environment, http),
-                        namesakes,
+                        duplicateNames,
                         new PublicIpFinder(http),
                         settings.get()
                                 .withdrawal()
                                 .edge()
-                                .map(check -> new LocalProxyHealthCheck(check, fitness.deadEdge(), vertx, events)),
-                        fitness.unserved(),
-                        fitness.belonging(),
+                                .map(check -> new LocalProxyHealthCheck(check, healthInputs.deadEdge(), vertx, events)),
+                        healthInputs.unserved(),
+                        healthInputs.membership(),
                         events,
                         clock,
-                        counts));
+                        metrics));
     }
 
     /** Returns the state of the records, or empty if this node maintains none. */
     public Optional<DnsStatus> status() {
-        return Optional.ofNullable(updater).map(DnsUpdateWorker::status);
+        return Optional.ofNullable(worker).map(DnsUpdateWorker::status);
     }
 
     @Override
     public Stream<ThreadHeartbeat> heartbeats() {
-        return Stream.ofNullable(updater).map(DnsUpdateWorker::pulse);
+        return Stream.ofNullable(worker).map(DnsUpdateWorker::heartbeat);
     }
 
     /** Ends the thread, and leaves the zone as it is. */
     @Override
     public synchronized void close() {
-        Optional.ofNullable(updater).ifPresent(DnsUpdateWorker::close);
+        Optional.ofNullable(worker).ifPresent(DnsUpdateWorker::close);
     }
 }

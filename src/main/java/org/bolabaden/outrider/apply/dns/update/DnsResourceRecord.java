@@ -79,12 +79,12 @@ record DnsResourceRecord(String name, int type, int rrClass, long ttl, Immutable
      * Returns the prerequisite that the record set consists exactly of this record and the others that are required
      * with it.
      */
-    DnsResourceRecord demanded() {
+    DnsResourceRecord required() {
         return new DnsResourceRecord(name, type, IN, 0, data);
     }
 
     /** Returns the prerequisite that a record set of this name and type exists. */
-    static DnsResourceRecord demanded(String name, int type) {
+    static DnsResourceRecord required(String name, int type) {
         return new DnsResourceRecord(name, type, ANY, 0, NOTHING);
     }
 

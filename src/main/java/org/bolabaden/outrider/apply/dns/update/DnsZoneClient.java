@@ -41,7 +41,7 @@ public interface DnsZoneClient {
     }
 
     /** Returns the minimum time between two readings of this many names, if this many nodes read them too. */
-    default Duration leastPause(int names, int nodes) {
+    default Duration minPause(int names, int nodes) {
         return Duration.ZERO;
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 record DynamicUpdateClient(NameServerClient server, String zone, Optional<TsigKey> key) {
 
     /** Returns the records of that type with which the server answers for the name, also from a wildcard. */
-    List<DnsResourceRecord> ask(String name, int type) throws IOException {
+    List<DnsResourceRecord> query(String name, int type) throws IOException {
         return answers(name, type).stream()
                 .filter(record -> record.type() == type && record.name().equals(name))
                 .toList();
@@ -27,10 +27,10 @@ record DynamicUpdateClient(NameServerClient server, String zone, Optional<TsigKe
      *
      * @throws IOException if the server refuses the update
      */
-    boolean update(List<DnsResourceRecord> demands, List<DnsResourceRecord> changes) throws IOException {
-        int rcode = server.update(zone, demands, changes, key).rcode();
+    boolean update(List<DnsResourceRecord> prerequisites, List<DnsResourceRecord> changes) throws IOException {
+        int rcode = server.update(zone, prerequisites, changes, key).rcode();
         if (rcode != 0 && !Rfc2136Zone.UNMET.contains(rcode)) {
-            throw new IOException(NameServerClient.words(rcode));
+            throw new IOException(NameServerClient.describe(rcode));
         }
         return rcode == 0;
     }

@@ -27,35 +27,35 @@ import org.bolabaden.outrider.support.observe.TrackedFault;
 final class LocalProxyHealthCheck implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final Duration MAX_TURN = Duration.ofMinutes(1);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(1);
     // At least this many checks run within the configured failure time, so that a short time is honoured too.
-    private static final int LOOKS_TO_DEATH = 4;
+    private static final int MIN_PROBES = 4;
 
     private final EdgeCheck check;
-    private final Supplier<Optional<String>> verdict;
+    private final Supplier<Optional<String>> deadEdge;
     private final VertxHttpClient http;
     private final Duration pause;
     private final TrackedFault fault;
     private final PeriodicWorker worker;
     private volatile LocalProxyHealth health = LocalProxyHealth.UNKNOWN;
 
-    LocalProxyHealthCheck(EdgeCheck check, Supplier<Optional<String>> verdict, Vertx vertx, EventSink events) {
-        this.verdict = verdict;
+    LocalProxyHealthCheck(EdgeCheck check, Supplier<Optional<String>> deadEdge, Vertx vertx, EventSink events) {
+        this.deadEdge = deadEdge;
         this.check = check;
-        this.http = web(vertx);
-        this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(LOOKS_TO_DEATH)));
+        this.http = httpClient(vertx);
+        this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(MIN_PROBES)));
         this.fault = new TrackedFault(events);
         this.worker = new PeriodicWorker(
                 "dns-proxy-check",
-                MAX_TURN,
+                MAX_ITERATION,
                 INTERVAL,
                 Duration.ZERO,
-                this::look,
+                this::probe,
                 bug -> events.emit(Event.error("dns_fault").reason(bug.toString())));
         worker.start();
     }
 
-    static VertxHttpClient web(Vertx vertx) {
+    static VertxHttpClient httpClient(Vertx vertx) {
         return new VertxHttpClient(vertx, DEADLINE, 1);
     }
 
@@ -64,8 +64,8 @@ final class LocalProxyHealthCheck implements AutoCloseable {
         return health.dead();
     }
 
-    private Duration look() throws InterruptedException {
-        LocalProxyHealth now = health.next(fault(check, verdict, http), System.nanoTime(), check.after());
+    private Duration probe() throws InterruptedException {
+        LocalProxyHealth now = health.next(fault(check, deadEdge, http), System.nanoTime(), check.after());
         health = now;
         String asked = check.url().map(url -> " " + url).orElse("");
         now.dead()
@@ -78,9 +78,9 @@ final class LocalProxyHealthCheck implements AutoCloseable {
     }
 
     /** Returns what is wrong with the proxies now: by the check's URL, or by the sidecar's verdict if it has none. */
-    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> verdict, VertxHttpClient http)
+    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> deadEdge, VertxHttpClient http)
             throws InterruptedException {
-        return check.url().isPresent() ? request(check.url().get(), check, http) : verdict.get();
+        return check.url().isPresent() ? request(check.url().get(), check, http) : deadEdge.get();
     }
 
     /**

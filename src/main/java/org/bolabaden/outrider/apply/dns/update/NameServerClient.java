@@ -37,27 +37,27 @@ record NameServerClient(Endpoint endpoint) {
             10, "NOTZONE: a name is not in the zone");
 
     /** Returns the name of a response code, with an explanation if there is one. */
-    static String words(int rcode) {
+    static String describe(int rcode) {
         return RCODES.getOrDefault(rcode, "code " + rcode);
     }
 
     /** Queries the records of a name and type. */
-    DnsMessageCodec.Answer query(String name, int type, Optional<TsigKey> key) throws IOException {
+    DnsMessageCodec.Response query(String name, int type, Optional<TsigKey> key) throws IOException {
         return exchange(DnsMessageCodec.query(id(), name, type), key);
     }
 
     /** Sends a dynamic update for a zone. */
-    DnsMessageCodec.Answer update(
-            String zone, List<DnsResourceRecord> demands, List<DnsResourceRecord> changes, Optional<TsigKey> key)
+    DnsMessageCodec.Response update(
+            String zone, List<DnsResourceRecord> prerequisites, List<DnsResourceRecord> changes, Optional<TsigKey> key)
             throws IOException {
-        return exchange(DnsMessageCodec.update(id(), zone, demands, changes), key);
+        return exchange(DnsMessageCodec.update(id(), zone, prerequisites, changes), key);
     }
 
     private static int id() {
         return ThreadLocalRandom.current().nextInt(0x10000);
     }
 
-    private DnsMessageCodec.Answer exchange(byte[] message, Optional<TsigKey> key) throws IOException {
+    private DnsMessageCodec.Response exchange(byte[] message, Optional<TsigKey> key) throws IOException {
         try (Socket socket = BlockingHappyEyeballs.connect(
                 endpoint.host(), endpoint.port(), Optional.empty(), Deadline.after(DEADLINE))) {
             socket.setSoTimeout((int) DEADLINE.toMillis());
@@ -65,12 +65,12 @@ record NameServerClient(Endpoint endpoint) {
                 return send(socket, message);
             }
             TsigKey.Signed signed = key.get().sign(message, System.currentTimeMillis() / 1_000);
-            DnsMessageCodec.Answer answer = send(socket, signed.bytes().array());
+            DnsMessageCodec.Response response = send(socket, signed.bytes().array());
             // An error about the key itself has no signature that could be verified.
-            if (answer.rcode() != NOTAUTH || !answer.tsig().isEmpty()) {
-                key.get().verify(answer, signed.mac(), System.currentTimeMillis() / 1_000);
+            if (response.rcode() != NOTAUTH || !response.tsig().isEmpty()) {
+                key.get().verify(response, signed.mac(), System.currentTimeMillis() / 1_000);
             }
-            return answer;
+            return response;
         } catch (SocketTimeoutException late) {
             throw new IOException("no answer within " + DEADLINE.toSeconds() + " s", late);
         } catch (SocketException | EOFException | UnknownHostException gone) {
@@ -81,12 +81,12 @@ record NameServerClient(Endpoint endpoint) {
         }
     }
 
-    private static DnsMessageCodec.Answer send(Socket socket, byte[] message) throws IOException {
+    private static DnsMessageCodec.Response send(Socket socket, byte[] message) throws IOException {
         socket.getOutputStream().write(new DnsWireFormat().sized(message).toBytes());
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        byte[] answer = new byte[in.readUnsignedShort()];
-        in.readFully(answer);
-        DnsMessageCodec.Answer read = DnsMessageCodec.read(answer);
+        byte[] response = new byte[in.readUnsignedShort()];
+        in.readFully(response);
+        DnsMessageCodec.Response read = DnsMessageCodec.read(response);
         int id = ((message[0] & 0xff) << 8) | (message[1] & 0xff);
         if (read.id() != id) {
             throw new IOException("the DNS response does not match the query");

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds this node's public addresses. */
 record PublicIpFinder(VertxHttpClient http) {
-    private static final int MAX_ANSWER = 64;
-    private static final int MAX_TOLD = 40;
+    private static final int MAX_RESPONSE = 64;
+    private static final int MAX_QUOTED = 40;
 
     /**
      * Finds an address for each of the record types. An address that is not certain is reported as unknown.
@@ -78,30 +78,30 @@ record PublicIpFinder(VertxHttpClient http) {
     }
 
     private Function<RecordType, DesiredRecord> ofEcho(AddressSource.Echo source) throws InterruptedException {
-        List<InetAddress> answers = new ArrayList<>();
-        List<String> said = new ArrayList<>();
+        List<InetAddress> responses = new ArrayList<>();
+        List<String> descriptions = new ArrayList<>();
         for (URI service : source.services().stream().distinct().toList()) {
             try {
                 InetAddress address = ask(service);
-                answers.add(address);
-                said.add(service.getHost() + " says " + address.getHostAddress());
+                responses.add(address);
+                descriptions.add(service.getHost() + " says " + address.getHostAddress());
             } catch (IOException silent) {
-                said.add(service.getHost() + ": " + silent.getMessage());
+                descriptions.add(service.getHost() + ": " + silent.getMessage());
             }
         }
         return type -> known(
-                PublicIpQuorum.of(answers, type, source.agree()),
+                PublicIpQuorum.of(responses, type, source.agree()),
                 "fewer than " + source.agree() + " IP echo services agree on an address for record type " + type + ": "
-                        + String.join(", ", said));
+                        + String.join(", ", descriptions));
     }
 
     private InetAddress ask(URI service) throws IOException, InterruptedException {
-        VertxHttpClient.Answer reply = http.call(VertxHttpClient.request(HttpMethod.GET, service), "");
-        String text = reply.body().strip();
-        if (reply.status() != 200) {
-            throw new IOException("HTTP " + reply.status());
+        VertxHttpClient.Response response = http.call(VertxHttpClient.request(HttpMethod.GET, service), "");
+        String text = response.body().strip();
+        if (response.status() != 200) {
+            throw new IOException("HTTP " + response.status());
         }
-        if (text.length() > MAX_ANSWER || !HostName.isAddress(text)) {
+        if (text.length() > MAX_RESPONSE || !HostName.isAddress(text)) {
             throw new IOException("'" + brief(text) + "' is not an IP address");
         }
         InetAddress address = InetAddress.ofLiteral(text);
@@ -112,6 +112,6 @@ record PublicIpFinder(VertxHttpClient http) {
     }
 
     private static String brief(String text) {
-        return PrintableText.escaped(text, MAX_TOLD);
+        return PrintableText.escaped(text, MAX_QUOTED);
     }
 }

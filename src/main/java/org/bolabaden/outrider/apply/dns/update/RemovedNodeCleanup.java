@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.http.VertxHttpClient;
  * Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a
  * name stays.
  */
-public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) implements ZoneReconciler.Witness {
+public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) implements ZoneReconciler.Listener {
     private static final Set<ZoneChange.Purpose> OF_PEER =
             Set.of(ZoneChange.Purpose.ANNOUNCE_PEER, ZoneChange.Purpose.WITHDRAW_PEER);
 
@@ -32,9 +32,9 @@ public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) impleme
      */
     public List<ZoneRecord> withdraw(DnsSettings settings, String own, Map<String, String> environment, Vertx vertx)
             throws ZoneException, InterruptedException {
-        VertxHttpClient http = DnsRecordsStage.caller(vertx);
+        VertxHttpClient http = DnsRecordsStage.httpClient(vertx);
         DesiredRecords desired = new DesiredRecordsInput(false, Optional.empty(), Map.of(), Set.of(name))
-                .wanted(own, settings, new PublicIpFinder(http).find(settings.address(), settings.types()));
+                .desired(own, settings, new PublicIpFinder(http).find(settings.address(), settings.types()));
         return new ZoneReconciler(
                         DnsZoneClient.of(settings, environment, http),
                         settings.names(),
@@ -52,7 +52,7 @@ public record RemovedNodeCleanup(String name, Consumer<ZoneChange> made) impleme
         return ZonePlanner.plan(desired, observed).stream()
                 .map(plan -> new RecordSetPlan(
                         plan.key(),
-                        plan.standing(),
+                        plan.state(),
                         plan.reason(),
                         plan.changes().stream()
                                 .filter(change -> OF_PEER.contains(change.purpose()))

@@ -42,16 +42,16 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         List<String> candidates = new ArrayList<>(CloudflareZone.above(name));
         candidates.add(name.substring(name.lastIndexOf('.') + 1));
         for (String candidate : candidates) {
-            DnsMessageCodec.Answer answer = server.query(candidate, DnsResourceRecord.SOA, key());
-            boolean apex = answer.authoritative()
-                    && answer.answers().stream()
+            DnsMessageCodec.Response response = server.query(candidate, DnsResourceRecord.SOA, key());
+            boolean apex = response.authoritative()
+                    && response.answers().stream()
                             .anyMatch(record -> record.type() == DnsResourceRecord.SOA
                                     && record.name().equals(candidate));
             if (apex && referred.isPresent()) {
                 throw ZoneException.foreign(referred.get() + " is delegated to other name servers");
             } else if (apex || candidate.equals(settings.zone())) {
                 return candidate;
-            } else if (!answer.authoritative()) {
+            } else if (!response.authoritative()) {
                 referred = Optional.of(candidate);
             }
         }
@@ -98,7 +98,7 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         try {
             DynamicUpdateClient zone = open(name);
             List<String> all = new ArrayList<>();
-            for (DnsResourceRecord record : zone.ask(zone.zone(), DnsResourceRecord.NS)) {
+            for (DnsResourceRecord record : zone.query(zone.zone(), DnsResourceRecord.NS)) {
                 String host = record.text();
                 all.add(
                         host.endsWith("." + zone.zone()) || host.endsWith("." + settings.zone())
@@ -113,7 +113,7 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
 
     /** Resolves a name server inside the zone by asking the zone's own primary, which has the current address. */
     private static String address(DynamicUpdateClient zone, String host) throws IOException {
-        List<DnsResourceRecord> found = zone.ask(host, DnsResourceRecord.A);
+        List<DnsResourceRecord> found = zone.query(host, DnsResourceRecord.A);
         return found.isEmpty()
                 ? host
                 : InetAddress.getByAddress(found.getFirst().data().array()).getHostAddress();

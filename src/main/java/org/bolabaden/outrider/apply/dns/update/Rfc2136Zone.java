@@ -103,13 +103,13 @@ final class Rfc2136Zone implements DnsZoneClient {
         return ZoneException.because("name server " + settings.server() + ": " + cause.getMessage());
     }
 
-    private List<DnsResourceRecord> ask(String name, int type, Optional<TsigKey> key) throws IOException {
-        DnsMessageCodec.Answer answer = server.query(name, type, key);
-        if (answer.rcode() != 0 && answer.rcode() != NXDOMAIN) {
-            throw new IOException(NameServerClient.words(answer.rcode()));
+    private List<DnsResourceRecord> query(String name, int type, Optional<TsigKey> key) throws IOException {
+        DnsMessageCodec.Response response = server.query(name, type, key);
+        if (response.rcode() != 0 && response.rcode() != NXDOMAIN) {
+            throw new IOException(NameServerClient.describe(response.rcode()));
         }
 
-        return answer.answers().stream()
+        return response.answers().stream()
                 .filter(record -> record.type() == type && record.name().equals(name))
                 .toList();
     }
@@ -120,14 +120,14 @@ final class Rfc2136Zone implements DnsZoneClient {
      */
     private List<DnsResourceRecord> own(
             String name, int type, Predicate<DnsResourceRecord> certain, Optional<TsigKey> key) throws IOException {
-        List<DnsResourceRecord> found = ask(name, type, key);
+        List<DnsResourceRecord> found = query(name, type, key);
         if (found.isEmpty()
                 || found.stream().anyMatch(certain)
                 || name.equals("*." + settings.zone())
                 || name.equals(settings.zone())) {
             return found;
         }
-        int rcode = server.update(settings.zone(), List.of(DnsResourceRecord.demanded(name, type)), List.of(), key)
+        int rcode = server.update(settings.zone(), List.of(DnsResourceRecord.required(name, type)), List.of(), key)
                 .rcode();
         if (rcode == 0) {
             return found;
@@ -135,7 +135,7 @@ final class Rfc2136Zone implements DnsZoneClient {
         if (UNMET.contains(rcode)) {
             return List.of();
         }
-        throw new IOException(NameServerClient.words(rcode));
+        throw new IOException(NameServerClient.describe(rcode));
     }
 
     private static ZoneRecord record(RecordKey key, DnsResourceRecord record, List<DnsResourceRecord> marks)
@@ -173,29 +173,30 @@ final class Rfc2136Zone implements DnsZoneClient {
             throw ZoneException.conflict("this node has just changed the name's records,"
                     + " and must read the zone again before the next change");
         }
-        List<DnsResourceRecord> demands = new ArrayList<>();
-        demand(demands, set.name(), DnsResourceRecord.type(set.type()), before.of(set.type()));
-        demand(demands, marks(set.name()), DnsResourceRecord.TXT, before.marks());
+        List<DnsResourceRecord> prerequisites = new ArrayList<>();
+        require(prerequisites, set.name(), DnsResourceRecord.type(set.type()), before.of(set.type()));
+        require(prerequisites, marks(set.name()), DnsResourceRecord.TXT, before.marks());
         try {
-            int rcode = server.update(settings.zone(), demands, changes(change), key())
+            int rcode = server.update(settings.zone(), prerequisites, changes(change), key())
                     .rcode();
             if (UNMET.contains(rcode)) {
                 throw ZoneException.conflict(
                         "name server " + settings.server() + ": another node changed the zone at the same time");
             }
             if (rcode != 0) {
-                throw new IOException(NameServerClient.words(rcode));
+                throw new IOException(NameServerClient.describe(rcode));
             }
         } catch (IOException silent) {
             throw failure(silent);
         }
     }
 
-    private static void demand(List<DnsResourceRecord> demands, String name, int type, List<DnsResourceRecord> set) {
+    private static void require(
+            List<DnsResourceRecord> prerequisites, String name, int type, List<DnsResourceRecord> set) {
         if (set.isEmpty()) {
-            demands.add(DnsResourceRecord.absent(name, type));
+            prerequisites.add(DnsResourceRecord.absent(name, type));
         }
-        set.forEach(record -> demands.add(record.demanded()));
+        set.forEach(record -> prerequisites.add(record.required()));
     }
 
     private List<DnsResourceRecord> changes(ZoneChange change) throws ZoneException {

@@ -116,11 +116,11 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
     }
 
     /** Verifies that the response is signed with this key, and so comes from the server. */
-    void verify(DnsMessageCodec.Answer answer, ImmutableByteArray requestMac, long seconds) throws IOException {
-        if (answer.tsig().size() != 1) {
+    void verify(DnsMessageCodec.Response response, ImmutableByteArray requestMac, long seconds) throws IOException {
+        if (response.tsig().size() != 1) {
             throw new IOException("the DNS response is not signed with a TSIG key, so it is not trusted");
         }
-        ByteBuffer data = ByteBuffer.wrap(answer.tsig().getFirst().data().array());
+        ByteBuffer data = ByteBuffer.wrap(response.tsig().getFirst().data().array());
         String word = DnsWireFormat.name(data);
         long signedAt = ((data.getShort() & 0xffffL) << 32) | (data.getInt() & 0xffffffffL);
         int fudge = data.getShort() & 0xffff;
@@ -135,7 +135,7 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
         }
         byte[] expected = mac(new DnsWireFormat()
                 .sized(requestMac.array())
-                .bytes(answer.unsigned().array())
+                .bytes(response.unsigned().array())
                 .bytes(variables(signedAt, fudge, error, other))
                 .toBytes());
         if (!word.equals(algorithm) || !MessageDigest.isEqual(expected, mac)) {

@@ -18,11 +18,11 @@ import org.bolabaden.outrider.support.time.Deadline;
  * whether those servers lag, so they get a margin of time.
  *
  * @param port the port at which they answer
- * @param max how long a server may lag behind
- * @param blind how long to wait in a hurry if no server shows the records to this node
+ * @param maxLag how long a server may lag behind
+ * @param unseenWait how long to wait in a hurry if no server shows the records to this node
  * @param margins how long to wait after the records were seen: at first, after one refusal, and so on
  */
-public record TxtPropagationWait(int port, Duration max, Duration blind, List<Duration> margins) {
+public record TxtPropagationWait(int port, Duration maxLag, Duration unseenWait, List<Duration> margins) {
     public static final TxtPropagationWait PUBLIC = new TxtPropagationWait(
             53,
             Duration.ofMinutes(2),
@@ -41,8 +41,8 @@ public record TxtPropagationWait(int port, Duration max, Duration blind, List<Du
      */
     public List<String> await(TxtRecordClient zone, List<TxtRecordClient.Text> texts, boolean hurried, int refusals)
             throws InterruptedException {
-        Deadline deadline = Deadline.after(max);
-        Deadline endIfUnseen = hurried ? Deadline.after(blind) : deadline;
+        Deadline deadline = Deadline.after(maxLag);
+        Deadline endIfUnseen = hurried ? Deadline.after(unseenWait) : deadline;
         List<String> lacking = new ArrayList<>(zone.nameServers(texts.getFirst().name()).stream()
                 .filter(HostName::isValid)
                 .limit(MAX_SERVERS)
@@ -84,12 +84,13 @@ public record TxtPropagationWait(int port, Duration max, Duration blind, List<Du
     }
 
     private static boolean has(NameServerClient server, TxtRecordClient.Text text) throws IOException {
-        DnsMessageCodec.Answer answer = server.query(text.name(), DnsResourceRecord.TXT, Optional.empty());
+        DnsMessageCodec.Response response = server.query(text.name(), DnsResourceRecord.TXT, Optional.empty());
         // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
-        if (answer.rcode() != 0 && !NameServerClient.words(answer.rcode()).equals("NXDOMAIN")) {
-            throw new IOException(NameServerClient.words(answer.rcode()));
+        if (response.rcode() != 0
+                && !NameServerClient.describe(response.rcode()).equals("NXDOMAIN")) {
+            throw new IOException(NameServerClient.describe(response.rcode()));
         }
-        return answer.answers().stream()
+        return response.answers().stream()
                 .anyMatch(record ->
                         record.type() == DnsResourceRecord.TXT && record.text().equals(text.value()));
     }

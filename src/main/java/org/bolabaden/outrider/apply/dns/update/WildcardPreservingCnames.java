@@ -62,7 +62,7 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
                     mark.removed(),
                     DnsResourceRecord.allRemoved(name, DnsResourceRecord.CNAME),
                     DnsResourceRecord.allRemoved("*." + name, DnsResourceRecord.CNAME));
-            if (marks(name).contains(mark.text()) && !zone.update(List.of(mark.demanded()), all)) {
+            if (marks(name).contains(mark.text()) && !zone.update(List.of(mark.required()), all)) {
                 zone.update(List.of(), List.of(mark.removed()));
             }
         }
@@ -81,7 +81,7 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
     }
 
     private List<String> marks(String name) throws IOException {
-        return zone.ask(MARKS + name, DnsResourceRecord.TXT).stream()
+        return zone.query(MARKS + name, DnsResourceRecord.TXT).stream()
                 .map(DnsResourceRecord::text)
                 .filter(text -> text.startsWith(MARK))
                 .toList();
@@ -91,7 +91,7 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
     private boolean isAnsweredByWildcard(String name) throws IOException {
         for (int type : List.of(DnsResourceRecord.A, DnsResourceRecord.AAAA, DnsResourceRecord.MX)) {
             if (!zone.answers(name, type).isEmpty()) {
-                return !zone.update(List.of(DnsResourceRecord.demanded(name, DnsResourceRecord.ANY)), List.of());
+                return !zone.update(List.of(DnsResourceRecord.required(name, DnsResourceRecord.ANY)), List.of());
             }
         }
         return false;

@@ -35,18 +35,18 @@ public final class ZoneChangePreview {
             Map<String, String> environment,
             Vertx vertx)
             throws ZoneException, InterruptedException {
-        VertxHttpClient http = DnsRecordsStage.caller(vertx);
+        VertxHttpClient http = DnsRecordsStage.httpClient(vertx);
         DnsZoneClient zone = DnsZoneClient.of(settings, environment, http);
         Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(http).find(settings.address(), settings.types());
         Optional<String> edge = settings.withdrawal().edge().isPresent()
                 ? LocalProxyHealthCheck.fault(
-                        settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.web(vertx))
+                        settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.httpClient(vertx))
                 : Optional.empty();
-        DesiredRecordsInput situation = new DesiredRecordsInput(drained, edge, Map.of(), Set.of());
-        List<DnsStatus.OfSet> sets = ZoneReconciler.look(
+        DesiredRecordsInput input = new DesiredRecordsInput(drained, edge, Map.of(), Set.of());
+        List<DnsStatus.OfSet> sets = ZoneReconciler.readAndPlan(
                 zone,
                 settings.names(),
-                situation.wanted(node, settings, addresses),
+                input.desired(node, settings, addresses),
                 (desired, observed) ->
                         new DuplicateNodeNameResolver().plan(desired, observed, Instant.now(), settings.interval()));
         return new DnsStatus(

@@ -15,18 +15,18 @@ import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
 record ZoneReconciler(
-        DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> desired, Planning planning, Witness witness) {
+        DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> desired, Planner planner, Listener listener) {
     // Limits how often one update reads the zone. A withdrawal needs three readings: before marking the record as
     // leaving, before deleting it, and to confirm. The rest allows for concurrent changes by other nodes.
     private static final int MAX_READINGS = 10;
 
     /** Computes the changes from the desired and the observed records. */
-    interface Planning {
+    interface Planner {
         List<RecordSetPlan> plan(DesiredRecords desired, List<ZoneRecord> observed);
     }
 
     /** A listener that is told of each step of a zone update as it happens. */
-    interface Witness {
+    interface Listener {
         /** Called after the zone was read, with the resulting plans. */
         void read(List<DnsStatus.OfSet> sets);
 
@@ -46,8 +46,8 @@ record ZoneReconciler(
             if (Thread.interrupted()) {
                 throw new InterruptedException("these records are no longer managed");
             }
-            List<DnsStatus.OfSet> sets = look(zone, names, desired.get(), planning);
-            witness.read(sets);
+            List<DnsStatus.OfSet> sets = readAndPlan(zone, names, desired.get(), planner);
+            listener.read(sets);
             List<ZoneChange> changes =
                     sets.stream().flatMap(set -> set.plan().changes().stream()).toList();
             if (changes.isEmpty()) {
@@ -60,17 +60,18 @@ record ZoneReconciler(
     }
 
     /** Reads the zone and plans its changes, without making them. */
-    static List<DnsStatus.OfSet> look(DnsZoneClient zone, List<String> names, DesiredRecords desired, Planning planning)
+    static List<DnsStatus.OfSet> readAndPlan(
+            DnsZoneClient zone, List<String> names, DesiredRecords desired, Planner planner)
             throws ZoneException, InterruptedException {
         List<ZoneRecord> observed = zone.records(names);
-        return planning.plan(desired, observed).stream()
+        return planner.plan(desired, observed).stream()
                 .map(plan -> plan.beside(zone.aliases()))
                 .map(plan -> new DnsStatus.OfSet(plan, address(desired, plan), of(plan, observed)))
                 .toList();
     }
 
     private static Optional<InetAddress> address(DesiredRecords desired, RecordSetPlan plan) {
-        return desired.wishes().get(plan.key()) instanceof DesiredRecord.Present present
+        return desired.records().get(plan.key()) instanceof DesiredRecord.Present present
                 ? Optional.of(present.address())
                 : Optional.empty();
     }
@@ -92,7 +93,7 @@ record ZoneReconciler(
             }
             try {
                 zone.apply(change);
-                witness.made(change);
+                listener.made(change);
             } catch (ZoneException failed) {
                 if (!failed.isConflict()) {
                     throw failed;

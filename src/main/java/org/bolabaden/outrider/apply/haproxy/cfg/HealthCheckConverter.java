@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
  * Converts the health check of a backend of haproxy.cfg. A check may choose which server gets the traffic, as that for
  * a primary does, so a check that is not understood makes the imported service refuse all clients. Pure.
  */
-public record HealthCheckConverter(HealthCheckYamlBuilder draft) {
+public record HealthCheckConverter(HealthCheckYamlBuilder builder) {
     private static final String OPTION =
             "option (httpchk|tcp-check|redis-check|(mysql|pgsql|ldap|spop)-check|smtpchk|ssl-hello-chk)( .*)?";
     private static final Pattern OF_REDIS = Pattern.compile(
@@ -24,24 +24,24 @@ public record HealthCheckConverter(HealthCheckYamlBuilder draft) {
      * and the section's own option or steps replace the {@code http-check} or {@code tcp-check} lines of its defaults.
      */
     public static void take(
-            ProxySection section, UnimportedConfigLines lines, boolean http, HealthCheckYamlBuilder draft) {
-        HealthCheckConverter check = new HealthCheckConverter(draft);
+            ProxySection section, UnimportedConfigLines lines, boolean http, HealthCheckYamlBuilder builder) {
+        HealthCheckConverter check = new HealthCheckConverter(builder);
         Optional<Line> option = lines.takeLast(OPTION);
         List<Line> httpSteps = own(section, option, lines.take("http-check .+"));
         List<Line> tcpSteps = own(section, option, lines.take("tcp-check .+"));
         String kind = option.map(line -> line.word(1)).orElse(tcpSteps.isEmpty() ? "" : "tcp-check");
         switch (kind) {
             case "" -> {}
-            case "httpchk" -> new HttpCheckConverter(draft).say(option.orElseThrow(), httpSteps, http);
+            case "httpchk" -> new HttpCheckConverter(builder).convert(option.orElseThrow(), httpSteps, http);
             case "tcp-check" -> check.script(tcpSteps, http);
-            case "redis-check" -> draft.mapping("check").put("type", "redis");
-            default -> draft.lacks(option.orElseThrow() + ": the health check is only a TCP connect");
+            case "redis-check" -> builder.mapping("check").put("type", "redis");
+            default -> builder.lacks(option.orElseThrow() + ": the health check is only a TCP connect");
         }
         Stream.concat(
                         kind.equals("httpchk") ? Stream.empty() : httpSteps.stream(),
                         kind.equals("tcp-check") ? Stream.empty() : tcpSteps.stream())
                 .filter(line -> !section.isInherited(line))
-                .forEach(line -> draft.close(line + ", which does not apply to this backend's type of health check"));
+                .forEach(line -> builder.close(line + ", which does not apply to this backend's type of health check"));
     }
 
     private static List<Line> own(ProxySection section, Optional<Line> option, List<Line> steps) {
@@ -58,19 +58,19 @@ public record HealthCheckConverter(HealthCheckYamlBuilder draft) {
                 .filter(step -> !(redis
                         ? OF_REDIS.matcher(step.text()).matches()
                         : step.text().equals("tcp-check connect")))
-                .forEach(step -> draft.close(step.toString()));
+                .forEach(step -> builder.close(step.toString()));
         if (!redis) {
-            draft.mapping("check").put("type", "tcp");
+            builder.mapping("check").put("type", "tcp");
             return;
         }
-        draft.mapping("check").put("type", "redis");
+        builder.mapping("check").put("type", "redis");
         if (script.contains("role:master")) {
-            draft.findPrimaryByRole();
+            builder.findPrimaryByRole();
         } else if (script.contains("role:slave")) {
-            draft.mapping("check").put("role", "replica");
+            builder.mapping("check").put("role", "replica");
         }
         if (script.contains("send auth ")) {
-            draft.note("the check fails until Redis' password is in a file that check.password_file names");
+            builder.note("the check fails until Redis' password is in a file that check.password_file names");
         }
     }
 }

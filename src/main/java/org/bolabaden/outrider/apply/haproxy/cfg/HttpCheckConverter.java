@@ -10,8 +10,8 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 /**
  * Converts {@code option httpchk} and its {@code http-check} lines, if they are one request and one expectation. Pure.
  */
-record HttpCheckConverter(HealthCheckYamlBuilder draft) {
-    void say(Line option, List<Line> steps, boolean http) {
+record HttpCheckConverter(HealthCheckYamlBuilder builder) {
+    void convert(Line option, List<Line> steps, boolean http) {
         if (!http) {
             check().put("type", "http");
         }
@@ -25,13 +25,13 @@ record HttpCheckConverter(HealthCheckYamlBuilder draft) {
                         default -> step.text().matches("http-check (connect( default)?|comment .*|send-state)");
                     };
             if (!understood) {
-                draft.close(step.toString());
+                builder.close(step.toString());
             }
         }
     }
 
     private ObjectNode check() {
-        return draft.mapping("check");
+        return builder.mapping("check");
     }
 
     /**
@@ -46,11 +46,11 @@ record HttpCheckConverter(HealthCheckYamlBuilder draft) {
         option.word(4).lines().skip(1).forEach(header -> {
             String[] parts = header.split(":", 2);
             if (parts.length < 2 || !header(parts[0], parts[1].strip())) {
-                draft.close(option.toString());
+                builder.close(option.toString());
             }
         });
         if (option.words().size() > 5 || path.contains("$")) {
-            draft.close(option.toString());
+            builder.close(option.toString());
         }
     }
 
@@ -85,7 +85,7 @@ record HttpCheckConverter(HealthCheckYamlBuilder draft) {
         if (name.equalsIgnoreCase("host")) {
             check().put("host", value);
         } else if (HealthCheckYamlBuilder.maybeSecret(name)) {
-            draft.note("add " + name + " to check.headers by hand: its value may be a secret, so it was not copied");
+            builder.note("add " + name + " to check.headers by hand: its value may be a secret, so it was not copied");
         } else if (!name.equalsIgnoreCase("connection")) {
             check().withObjectProperty("headers").put(name, value);
         }

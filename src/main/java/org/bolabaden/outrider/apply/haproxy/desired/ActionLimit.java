@@ -13,7 +13,9 @@ import org.bolabaden.outrider.config.registry.BackendAction;
  * @param reason names the setting, and continues a sentence after "because"
  */
 public record ActionLimit(Kind kind, String reason) {
-    /** Which actions a limit forbids. An ejection needs weights, because a suspect is first tried with a small share. */
+    /**
+     * Which actions a limit forbids. An ejection needs weights, because a suspect is first tried with a small share.
+     */
     @SuppressWarnings("ImmutableEnumChecker") // The sets are immutable.
     enum Kind {
         /** An operator has overruled a health check or a state. */

@@ -40,14 +40,14 @@ public final class ActionPolicy {
     private final ActualState actual;
     private final Map<String, List<ServerState>> servers;
     private final Map<String, BackendSettings> settings;
-    private final RuntimeFacts facts;
+    private final RuntimeOverrides overrides;
     private final Map<String, Set<String>> trackers = new HashMap<>();
 
-    ActionPolicy(ActualState actual, Map<String, BackendSettings> settings, RuntimeFacts facts) {
+    ActionPolicy(ActualState actual, Map<String, BackendSettings> settings, RuntimeOverrides overrides) {
         this.actual = actual;
         this.servers = actual.byBackend();
         this.settings = settings;
-        this.facts = facts;
+        this.overrides = overrides;
         actual.serverStats().values().stream()
                 .filter(ProxyStats::tracks)
                 .forEach(row -> trackers.computeIfAbsent(row.tracked().replaceFirst("/.*", ""), _ -> new TreeSet<>())
@@ -60,7 +60,7 @@ public final class ActionPolicy {
 
     /** Returns what the backend of a service allows. */
     AllowedActions of(String backend, ServicePlan service) {
-        boolean byRole = service.exclusive() || service.service().readsOf().isPresent();
+        boolean byRole = service.singlePrimary() || service.service().readsOf().isPresent();
         return byRole ? AllowedActions.BY_ROLE : of(backend, service.service().actions());
     }
 
@@ -83,19 +83,19 @@ public final class ActionPolicy {
     /** The conditions of one backend. Each that does not hold adds a limit. */
     private final class Conditions {
         private final List<ActionLimit> limits = new ArrayList<>();
-        private final List<ServerState> members;
+        private final List<ServerState> backendServers;
         private final BackendSettings file;
         private final Optional<ProxyStats> row;
 
         Conditions(String backend) {
-            members = servers.getOrDefault(backend, List.of());
+            backendServers = servers.getOrDefault(backend, List.of());
             file = settings.getOrDefault(backend, BackendSettings.UNREAD);
             row = Optional.ofNullable(actual.backendStats().get(backend));
         }
 
         List<ActionLimit> limits() {
             ofOperator();
-            if (members.size() == 1) {
+            if (backendServers.size() == 1) {
                 limit(Kind.UNSAFE, "it has only one server");
             }
             file.keywords().forEach(this::ofKeyword);
@@ -112,8 +112,8 @@ public final class ActionPolicy {
                     server -> "the health check of " + server.ref() + " is disabled");
             limit(
                     Kind.OVERRULED,
-                    server -> facts.overruled().containsKey(server.ref()),
-                    server -> "an operator " + facts.overruled().get(server.ref()));
+                    server -> overrides.overruled().containsKey(server.ref()),
+                    server -> "an operator " + overrides.overruled().get(server.ref()));
         }
 
         private void ofKeyword(Keyword keyword) {
@@ -144,7 +144,7 @@ public final class ActionPolicy {
                 limit(Kind.UNSAFE, reason);
                 limit(Kind.FIXED_WEIGHTS, reason);
             }
-            if (!file.complete() && (shown.isEmpty() || facts.mayHaveStickTables())) {
+            if (!file.complete() && (shown.isEmpty() || overrides.mayHaveStickTables())) {
                 limit(
                         Kind.UNSAFE,
                         (shown.isEmpty()
@@ -157,7 +157,7 @@ public final class ActionPolicy {
         }
 
         private void ofRemoval() {
-            long active = members.stream()
+            long active = backendServers.stream()
                     .filter(server -> !actual.backup(server.ref()) && server.initialWeight() > 0 && !isSpare(server))
                     .count();
             // Among several HTTP servers the peers take the clients, and a backup is seldom more than a page of
@@ -193,7 +193,7 @@ public final class ActionPolicy {
                     server -> isActive(server)
                             && !bySrvRecord.test(server)
                             && server.weight() > 0
-                            && facts.foreignWeights().contains(server.ref()),
+                            && overrides.foreignWeights().contains(server.ref()),
                     server -> "the weight of " + server.ref() + " was set on the socket");
         }
 
@@ -206,7 +206,7 @@ public final class ActionPolicy {
         }
 
         private void limit(Kind kind, Predicate<ServerState> applies, Function<ServerState, String> reason) {
-            members.stream().filter(applies).findFirst().ifPresent(server -> limit(kind, reason.apply(server)));
+            backendServers.stream().filter(applies).findFirst().ifPresent(server -> limit(kind, reason.apply(server)));
         }
 
         private void limit(Kind kind, String reason) {

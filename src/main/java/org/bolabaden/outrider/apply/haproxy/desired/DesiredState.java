@@ -47,7 +47,7 @@ public record DesiredState(List<Pool> pools) {
      *
      * @param servers the servers that must exist
      * @param surplus the servers that must be removed
-     * @param exclusive whether at most one server may have sessions
+     * @param singlePrimary whether at most one server may have sessions
      * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
      * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is
      *     scaled
@@ -56,12 +56,12 @@ public record DesiredState(List<Pool> pools) {
     public record Pool(
             List<Server> servers,
             List<ServerRef> surplus,
-            boolean exclusive,
+            boolean singlePrimary,
             boolean handWritten,
             Map<ServerRef, Weight> unlisted,
             Optional<AllowedActions> actions) {
-        public Pool(List<Server> servers, List<ServerRef> surplus, boolean exclusive, boolean handWritten) {
-            this(servers, surplus, exclusive, handWritten, Map.of(), Optional.empty());
+        public Pool(List<Server> servers, List<ServerRef> surplus, boolean singlePrimary, boolean handWritten) {
+            this(servers, surplus, singlePrimary, handWritten, Map.of(), Optional.empty());
         }
 
         public Pool {
@@ -143,24 +143,24 @@ public record DesiredState(List<Pool> pools) {
             ServiceToHaproxyMapping mapping,
             ActualState actual,
             Predicate<ServerRef> backups,
-            RuntimeFacts facts,
+            RuntimeOverrides overrides,
             HealthCheckTypeDetector checks,
             UserHaproxyConfig userFiles) {
-        Map<String, List<ServerState>> members = actual.byBackend();
+        Map<String, List<ServerState>> serversByBackend = actual.byBackend();
         Translation translation = new Translation(
                 mapping,
                 actual,
                 backups,
-                facts.foreignWeights(),
-                new ActionPolicy(actual, userFiles.settings(), facts),
+                overrides.foreignWeights(),
+                new ActionPolicy(actual, userFiles.settings(), overrides),
                 checks,
                 userFiles,
                 mapping.surplus(actual),
                 actual.backends(),
-                members);
+                serversByBackend);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
                 .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
-                .map(pool -> LastServerGuard.kept(pool, actual, members))
+                .map(pool -> LastServerGuard.kept(pool, actual, serversByBackend))
                 .toList());
     }
 
@@ -191,7 +191,7 @@ public record DesiredState(List<Pool> pools) {
             UserHaproxyConfig userFiles,
             Map<String, List<ServerRef>> surplus,
             Set<String> present,
-            Map<String, List<ServerState>> members) {
+            Map<String, List<ServerState>> serversByBackend) {
 
         Stream<Pool> pools(Plan plan) {
             // A written service without backends is skipped, or a slip in the editor would be an outage.
@@ -208,19 +208,20 @@ public record DesiredState(List<Pool> pools) {
 
         private Pool pool(ServicePlan service, String backend) {
             boolean hasLocal = service.service().hasLocal()
-                    && !service.exclusive()
+                    && !service.singlePrimary()
                     && !service.options().shared();
             String edge = AuxiliaryBackendNames.edge(backend);
             boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
                             || mapping.servers().containsKey(server.backend().id()))
-                    .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal, service.exclusive()))
+                    .map(server ->
+                            server(server, ref(server.backend(), backend, edge), hasLocal, service.singlePrimary()))
                     .toList();
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
             leftOver.addAll(surplus.getOrDefault(edge, List.of()));
             Map<ServerRef, Found> found = found(service);
-            boolean ofUser = userFiles.servesAlone(members.getOrDefault(backend, List.of()));
+            boolean ofUser = userFiles.servesAlone(serversByBackend.getOrDefault(backend, List.of()));
             if (followed) {
                 leftOver.clear();
             } else if (ofUser) {
@@ -230,13 +231,13 @@ public record DesiredState(List<Pool> pools) {
                     || !(followed
                             || ofUser
                             || HandWrittenBackendWeightPolicy.is(found.values(), asksMoreThanOurs(service, backend)))) {
-                return new Pool(servers, leftOver, service.exclusive(), followed);
+                return new Pool(servers, leftOver, service.singlePrimary(), followed);
             }
-            List<ServerState> all = members.getOrDefault(backend, List.of());
+            List<ServerState> all = serversByBackend.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
             Optional<AllowedActions> actions =
                     followed || ofUser ? Optional.of(policy.of(backend, service)) : Optional.empty();
-            HandWrittenBackendWeightPolicy written = new HandWrittenBackendWeightPolicy(
+            HandWrittenBackendWeightPolicy weightPolicy = new HandWrittenBackendWeightPolicy(
                     List.copyOf(found.values()),
                     service.options().shared(),
                     actions.map(AllowedActions::takesConfiguredWeights).orElse(true),
@@ -248,18 +249,20 @@ public record DesiredState(List<Pool> pools) {
             boolean backupIsNext = backupIsNext(servers, all);
             return new Pool(
                     servers.stream()
-                            .map(server -> asWritten(server, found.get(server.ref()), written, service.exclusive()))
+                            .map(server ->
+                                    asWritten(server, found.get(server.ref()), weightPolicy, service.singlePrimary()))
                             .map(server -> actions.map(
                                             allowed -> limited(server, found.get(server.ref()), allowed, backupIsNext))
                                     .orElse(server))
                             .toList(),
                     leftOver,
-                    service.exclusive(),
+                    service.singlePrimary(),
                     true,
                     all.stream()
                             .map(ServerState::ref)
-                            .filter(ref -> !service.exclusive() && !found.containsKey(ref) && !leftOver.contains(ref))
-                            .collect(Collectors.toMap(ref -> ref, written::weight)),
+                            .filter(ref ->
+                                    !service.singlePrimary() && !found.containsKey(ref) && !leftOver.contains(ref))
+                            .collect(Collectors.toMap(ref -> ref, weightPolicy::weight)),
                     actions);
         }
 
@@ -310,7 +313,10 @@ public record DesiredState(List<Pool> pools) {
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
         private Server asWritten(
-                Server server, @Nullable Found found, HandWrittenBackendWeightPolicy written, boolean exclusive) {
+                Server server,
+                @Nullable Found found,
+                HandWrittenBackendWeightPolicy weightPolicy,
+                boolean singlePrimary) {
             if (found == null) {
                 return server;
             }
@@ -320,15 +326,17 @@ public record DesiredState(List<Pool> pools) {
                     && ServiceToHaproxyMatcher.literal(found.plan().backend()).isPresent();
             boolean slot = !server.followed()
                     && found.state()
-                            .sharesName(members.getOrDefault(server.ref().backend(), List.of()));
+                            .sharesName(
+                                    serversByBackend.getOrDefault(server.ref().backend(), List.of()));
             boolean stays = named || slot || server.followed() || userFiles.mayResolve(found.state());
             // A check of one address of a name says nothing of a slot that has another.
-            boolean checkedElsewhere =
-                    slot && !exclusive && !server.address().equals(found.state().address());
+            boolean checkedElsewhere = slot
+                    && !singlePrimary
+                    && !server.address().equals(found.state().address());
             return (checkedElsewhere ? server.leftToHaproxy() : server)
                     .with(
                             server.admin(),
-                            exclusive ? primaryWeight(server, found.state()) : written.weight(server.ref()),
+                            singlePrimary ? primaryWeight(server, found.state()) : weightPolicy.weight(server.ref()),
                             stays ? Optional.empty() : server.address());
         }
 
@@ -359,32 +367,32 @@ public record DesiredState(List<Pool> pools) {
         }
 
         /** Returns the pool of this node's servers, if HAProxy has a separate backend for them. */
-        private Optional<Pool> localPool(ServicePlan service, String companion) {
-            if (!present.contains(companion)) {
+        private Optional<Pool> localPool(ServicePlan service, String localBackend) {
+            if (!present.contains(localBackend)) {
                 return Optional.empty();
             }
             List<Server> servers = service.servers().stream()
                     .filter(server -> server.backend().local())
                     .map(local -> server(
                             local,
-                            new ServerRef(companion, local.backend().id().serverName()),
+                            new ServerRef(localBackend, local.backend().id().serverName()),
                             true,
-                            service.exclusive()))
+                            service.singlePrimary()))
                     .toList();
             Set<ServerRef> kept = servers.stream().map(Server::ref).collect(Collectors.toSet());
             return servers.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new Pool(
                             servers,
-                            members.getOrDefault(companion, List.of()).stream()
+                            serversByBackend.getOrDefault(localBackend, List.of()).stream()
                                     .map(ServerState::ref)
                                     .filter(ref -> !kept.contains(ref) && ServiceToHaproxyMapping.isOurs(ref.server()))
                                     .toList(),
-                            service.exclusive(),
+                            service.singlePrimary(),
                             false));
         }
 
-        private Server server(ServerPlan plan, ServerRef ref, boolean hasLocal, boolean exclusive) {
+        private Server server(ServerPlan plan, ServerRef ref, boolean hasLocal, boolean singlePrimary) {
             Backend backend = plan.backend();
             boolean toBackUp = hasLocal && !backend.local();
             boolean backup = actual.server(ref).isPresent() ? backups.test(ref) : toBackUp;
@@ -404,7 +412,7 @@ public record DesiredState(List<Pool> pools) {
                     backend.address().port(),
                     new Weight(Math.max(1, backend.weight().value())),
                     toBackUp,
-                    backend.followed().isPresent() && !exclusive,
+                    backend.followed().isPresent() && !singlePrimary,
                     waits ? plan.options().whileWaiting() : plan.options());
         }
     }

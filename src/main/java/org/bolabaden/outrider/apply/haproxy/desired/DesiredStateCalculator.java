@@ -45,7 +45,7 @@ public final class DesiredStateCalculator {
             Plan plan,
             ActualState state,
             Set<ServerRef> addedBackups,
-            RuntimeFacts facts,
+            RuntimeOverrides overrides,
             UserHaproxyConfig userFiles) {
         Map<String, String> algorithms = HashMap.newHashMap(state.backendStats().size());
         state.backendStats().forEach((backend, row) -> algorithms.put(backend, row.algorithm()));
@@ -55,7 +55,7 @@ public final class DesiredStateCalculator {
                 backups.add(server);
             }
         });
-        mapping = lastMapping.of(List.of(listed(plan), places(state), algorithms.keySet()), () -> bind(plan, state));
+        mapping = lastMapping.of(List.of(listed(plan), targets(state), algorithms.keySet()), () -> bind(plan, state));
         return lastDesired.of(
                 List.of(
                         plan.sequence(),
@@ -65,10 +65,10 @@ public final class DesiredStateCalculator {
                         state.worker().pid(),
                         algorithms,
                         backups,
-                        facts,
+                        overrides,
                         checks.asking(),
                         userFiles),
-                () -> DesiredState.of(plan, mapping, state, backups::contains, facts, checks, userFiles));
+                () -> DesiredState.of(plan, mapping, state, backups::contains, overrides, checks, userFiles));
     }
 
     /**
@@ -85,12 +85,12 @@ public final class DesiredStateCalculator {
     }
 
     /** Returns what the mapping takes from HAProxy's servers: their names, and where they connect to. */
-    private static List<Object> places(ActualState state) {
-        List<Object> places = new ArrayList<>(4 * state.servers().size());
+    private static List<Object> targets(ActualState state) {
+        List<Object> targets = new ArrayList<>(4 * state.servers().size());
         state.servers()
                 .forEach((ref, server) ->
-                        Collections.addAll(places, ref, server.address(), server.port(), server.fqdn()));
-        return places;
+                        Collections.addAll(targets, ref, server.address(), server.port(), server.fqdn()));
+        return targets;
     }
 
     private ServiceToHaproxyMapping bind(Plan plan, ActualState state) {

@@ -37,7 +37,7 @@ final class HandWrittenBackendWeightPolicy {
     private final List<Found> servers;
     private final boolean spreads;
     private final boolean localFirst;
-    private final boolean registryTells;
+    private final boolean registryHasWeights;
     private final Map<ServerRef, Weight> weights = new HashMap<>();
 
     /**
@@ -67,14 +67,14 @@ final class HandWrittenBackendWeightPolicy {
         this.servers = servers;
         this.spreads = allowed && spreads;
         this.localFirst = !shared && mayPrefer();
-        this.registryTells = allowed && registryTells();
+        this.registryHasWeights = allowed && registryHasWeights();
         Map<ServerRef, Percent> shares = new HashMap<>();
         pools.forEach(pool -> pool.forEach(server -> weights.put(server.ref(), new Weight(server.initialWeight()))));
         for (Found server : servers) {
             weights.put(server.state().ref(), full(server));
             server.plan()
                     .share()
-                    .filter(_ -> this.spreads && !standsBy(server))
+                    .filter(_ -> this.spreads && !isFallback(server))
                     .ifPresent(share -> shares.put(server.state().ref(), share.percent()));
         }
         pools.forEach(pool -> scale(pool, shares, foreign));
@@ -137,13 +137,13 @@ final class HandWrittenBackendWeightPolicy {
         if (plan.admin() == ServerPlan.Admin.READY && plan.weight().value() == 0) {
             return plan.backend().followed().isPresent() && listed.value() == 0 ? written : Weight.ZERO;
         }
-        if (standsBy(server)) {
+        if (isFallback(server)) {
             return MIN;
         }
-        return localFirst || registryTells ? listed : written;
+        return localFirst || registryHasWeights ? listed : written;
     }
 
-    private boolean standsBy(Found server) {
+    private boolean isFallback(Found server) {
         return localFirst
                 && (server.plan().admin() == ServerPlan.Admin.READY
                         ? server.plan().role() == Role.FALLBACK
@@ -171,7 +171,7 @@ final class HandWrittenBackendWeightPolicy {
                 && weight != server.plan().backend().weight().value();
     }
 
-    private boolean registryTells() {
+    private boolean registryHasWeights() {
         return first().plan().backend().followed().isEmpty()
                 && !same(server -> server.plan()
                         .backend()

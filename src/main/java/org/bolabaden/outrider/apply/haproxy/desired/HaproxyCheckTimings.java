@@ -66,7 +66,7 @@ public final class HaproxyCheckTimings {
     }
 
     /** Returns the time that HAProxy's check needs at least to bring a server back after it was marked down. */
-    public Duration shortestRise(ServerRef server, ActualState actual) {
+    public Duration minRise(ServerRef server, ActualState actual) {
         ProxyStats row = actual.serverStats().get(server);
         return line(backends.getOrDefault(server.backend(), Map.of()), server.server())
                 .minInterval()

@@ -26,9 +26,9 @@ final class HaproxyCommandLineReader {
             return List.of();
         }
         // A worker may run in an empty chroot; its master, which has the same arguments, does not.
-        Path looking =
+        Path process =
                 master(own).filter(master -> written(master).equals(written)).orElse(own);
-        return written.stream().map(file -> seen(looking, file)).toList();
+        return written.stream().map(file -> seen(process, file)).toList();
     }
 
     private static Path seen(Path process, String file) {

@@ -29,7 +29,7 @@ public final class HaproxyConfigLocator {
 
     private final Optional<Path> configured;
     private final List<Path> outputs;
-    private final HaproxyCommandLineReader arguments;
+    private final HaproxyCommandLineReader commandLine;
     private Optional<WorkerInfo> worker = Optional.empty();
     private Instant started = Instant.EPOCH;
 
@@ -54,10 +54,10 @@ public final class HaproxyConfigLocator {
         this(configured, outputs, new HaproxyCommandLineReader(Path.of("/proc")));
     }
 
-    HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs, HaproxyCommandLineReader arguments) {
+    HaproxyConfigLocator(Optional<Path> configured, List<Path> outputs, HaproxyCommandLineReader commandLine) {
         this.configured = configured;
         this.outputs = List.copyOf(outputs);
-        this.arguments = arguments;
+        this.commandLine = commandLine;
     }
 
     /** Returns true if HAProxy's files may be rendered from templates rather than written by hand. */
@@ -66,28 +66,28 @@ public final class HaproxyConfigLocator {
     }
 
     /** Reads the worker's configuration files from disk. */
-    public Found read(WorkerInfo asked) {
-        follow(asked);
-        return Stream.of(configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()), outputs)
+    public Found read(WorkerInfo current) {
+        follow(current);
+        return Stream.of(configured.map(List::of).orElse(List.of()), commandLine.files(current.pid()), outputs)
                 .filter(files -> !files.isEmpty())
                 .flatMap(files -> read(files).stream())
                 .findFirst()
                 .orElse(Found.NOTHING);
     }
 
-    private void follow(WorkerInfo asked) {
+    private void follow(WorkerInfo current) {
         // In a container, a HAProxy that has started anew gives its worker the same pid again.
-        if (worker.filter(asked::continues).isEmpty()) {
-            started = Instant.now().minusSeconds(asked.uptimeSeconds());
+        if (worker.filter(current::continues).isEmpty()) {
+            started = Instant.now().minusSeconds(current.uptimeSeconds());
         }
-        worker = Optional.of(asked);
+        worker = Optional.of(current);
     }
 
     /** Finds what the user has written of the worker's configuration. */
-    public UserHaproxyConfig ofUser(WorkerInfo asked) {
-        follow(asked);
+    public UserHaproxyConfig ofUser(WorkerInfo current) {
+        follow(current);
         Optional<List<Found>> others = Stream.of(
-                        configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()))
+                        configured.map(List::of).orElse(List.of()), commandLine.files(current.pid()))
                 .filter(files -> !files.isEmpty())
                 .flatMap(files -> besideOutputs(files).stream())
                 .findFirst();

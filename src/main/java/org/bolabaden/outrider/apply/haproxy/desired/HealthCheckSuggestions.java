@@ -36,7 +36,7 @@ public final class HealthCheckSuggestions {
         for (Service service : services) {
             List<ServerState> down = service.backends().stream()
                     .flatMap(backend -> bound(backend, mapping, actual).stream()
-                            .filter(server -> toSee(
+                            .filter(server -> suggestion(
                                             service,
                                             backend.check(),
                                             server,
@@ -58,7 +58,7 @@ public final class HealthCheckSuggestions {
     }
 
     /** Returns the remedy that lets our check see why HAProxy holds the server down; empty if no remedy applies. */
-    public static Optional<String> toSee(
+    public static Optional<String> suggestion(
             Service service, HealthCheckDefinition ours, ServerState server, Optional<ProxyStats> row) {
         boolean asks = !server.checkedWhereItServes()
                 || row.map(HealthCheckTypeDetector::result)

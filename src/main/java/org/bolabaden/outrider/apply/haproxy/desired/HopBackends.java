@@ -47,7 +47,7 @@ final class HopBackends {
         Map<ServerRef, BackendId> copies = new HashMap<>();
         for (Service service : services) {
             service.route().stream()
-                    .flatMap(route -> route.variants().stream())
+                    .flatMap(route -> route.routers().stream())
                     .map(router -> HopBackendNames.ofShare(service.name(), router.scheme()))
                     .filter(present::contains)
                     .forEach(pool -> service.backends().forEach(copy -> copies.put(server(pool, copy), copy.id())));
@@ -68,7 +68,7 @@ final class HopBackends {
 
     private static Stream<HopRouterSettings> pooled(Service service) {
         return service.route().stream()
-                .flatMap(route -> route.variants().stream())
+                .flatMap(route -> route.routers().stream())
                 .filter(router -> router.hopKind() == HopRouterSettings.HopKind.PROXY_POOL);
     }
 

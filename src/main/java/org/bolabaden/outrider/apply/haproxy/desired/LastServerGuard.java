@@ -26,12 +26,12 @@ final class LastServerGuard {
     /**
      * Returns the pool, with its last serving servers left as they are if no other server would serve.
      *
-     * @param members HAProxy's servers by their backends
+     * @param serversByBackend HAProxy's servers by their backends
      */
-    static Pool kept(Pool pool, ActualState actual, Map<String, List<ServerState>> members) {
+    static Pool kept(Pool pool, ActualState actual, Map<String, List<ServerState>> serversByBackend) {
         // A followed backup server may be a page of apologies, which replaces no server that still answers.
         boolean backupsCount = pool.servers().stream().noneMatch(server -> stillAnswers(server, actual));
-        if (pool.exclusive()
+        if (pool.singlePrimary()
                 || pool.servers().stream()
                         .filter(server -> backupsCount || !actual.backup(server.ref()))
                         .anyMatch(server -> serves(server, pool, actual))) {
@@ -42,7 +42,7 @@ final class LastServerGuard {
         Set<String> backends = new HashSet<>();
         ruled.forEach(server -> backends.add(server.backend()));
         boolean othersServe = backends.stream()
-                .flatMap(backend -> members.getOrDefault(backend, List.of()).stream())
+                .flatMap(backend -> serversByBackend.getOrDefault(backend, List.of()).stream())
 
                 // An unlisted backup server may be a page of apologies, which replaces no server.
                 .filter(server -> !pool.handWritten() || !actual.backup(server.ref()))

@@ -41,7 +41,7 @@ public final class OneAtATimeBackends {
                 || service.route().isEmpty()) {
             return;
         }
-        for (HopRouterSettings router : service.route().orElseThrow().variants()) {
+        for (HopRouterSettings router : service.route().orElseThrow().routers()) {
             pools.put(
                     HopBackendNames.ofWebSockets(service.name(), router.scheme()),
                     pool(

@@ -54,7 +54,7 @@ public final class ServiceToHaproxyMatcher {
     private final Set<Object> claimed = new HashSet<>();
 
     /** Where a server connects to: an address or a host name, and a port. */
-    private record Place(Object where, int port) {}
+    private record Target(Object where, int port) {}
 
     private ServiceToHaproxyMatcher(
             Collection<Service> services,
@@ -98,9 +98,9 @@ public final class ServiceToHaproxyMatcher {
         bindBackends(service -> Stream.ofNullable(previous.backends().get(service.name()))
                 .filter(name -> !HopBackendNames.isOne(name)));
         if (backends.size() < services.size()) {
-            Map<String, List<String>> undressed = new HashMap<>();
-            present.keySet().forEach(name -> meanings(name).forEach(meaning -> add(undressed, meaning, name)));
-            bindBackends(service -> undressed.getOrDefault(plain(service.name().value()), List.of()).stream());
+            Map<String, List<String>> byBaseName = new HashMap<>();
+            present.keySet().forEach(name -> baseNames(name).forEach(baseName -> add(byBaseName, baseName, name)));
+            bindBackends(service -> byBaseName.getOrDefault(plain(service.name().value()), List.of()).stream());
             bindBackendsByAddress();
         }
         for (Service service : services) {
@@ -152,15 +152,15 @@ public final class ServiceToHaproxyMatcher {
     }
 
     private void bindBackendsByAddress() {
-        Map<Place, Set<ServiceName>> owners = new HashMap<>();
+        Map<Target, Set<ServiceName>> owners = new HashMap<>();
         services.stream()
                 .filter(service -> !service.isFollowed())
                 .forEach(service -> service.backends()
                         .forEach(backend -> Stream.concat(
-                                        place(backend),
-                                        Stream.of(new Place(
+                                        target(backend),
+                                        Stream.of(new Target(
                                                 host(backend), backend.address().port())))
-                                .forEach(place -> owners.computeIfAbsent(place, at -> new HashSet<>())
+                                .forEach(target -> owners.computeIfAbsent(target, at -> new HashSet<>())
                                         .add(service.name()))));
         Map<ServiceName, Integer> sizes = new HashMap<>();
         services.forEach(service -> sizes.put(service.name(), service.backends().size()));
@@ -192,7 +192,7 @@ public final class ServiceToHaproxyMatcher {
      * Returns the service to which the addresses of all these servers belong. Empty if they belong to different
      * services, or if an address has no service or several (thousands may share one).
      */
-    private static Optional<ServiceName> onlyOwner(List<ServerState> servers, Map<Place, Set<ServiceName>> owners) {
+    private static Optional<ServiceName> onlyOwner(List<ServerState> servers, Map<Target, Set<ServiceName>> owners) {
         Set<ServiceName> found = new HashSet<>();
         for (ServerState server : servers) {
             Set<ServiceName> there = owners(server, owners);
@@ -204,10 +204,10 @@ public final class ServiceToHaproxyMatcher {
         return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
     }
 
-    private static Set<ServiceName> owners(ServerState server, Map<Place, Set<ServiceName>> owners) {
+    private static Set<ServiceName> owners(ServerState server, Map<Target, Set<ServiceName>> owners) {
         return server.address()
-                .map(address -> owners.get(new Place(address, server.port())))
-                .or(() -> server.fqdn().map(host -> owners.get(new Place(lower(host), server.port()))))
+                .map(address -> owners.get(new Target(address, server.port())))
+                .or(() -> server.fqdn().map(host -> owners.get(new Target(lower(host), server.port()))))
                 .orElse(Set.of());
     }
 
@@ -225,16 +225,16 @@ public final class ServiceToHaproxyMatcher {
         Map<Object, List<ServerRef>> index = new HashMap<>();
         for (ServerState server : present.getOrDefault(name, List.of())) {
             add(index, lower(server.ref().server()), server.ref());
-            server.address().ifPresent(address -> add(index, new Place(address, server.port()), server.ref()));
-            server.fqdn().ifPresent(host -> add(index, new Place(lower(host), server.port()), server.ref()));
+            server.address().ifPresent(address -> add(index, new Target(address, server.port()), server.ref()));
+            server.fqdn().ifPresent(host -> add(index, new Target(lower(host), server.port()), server.ref()));
         }
         Map<String, Integer> labels = new HashMap<>();
         desired.forEach(backend -> labels.merge(firstLabel(backend), 1, Integer::sum));
         List<Function<Backend, Stream<?>>> rules = List.of(
                 backend -> Stream.concat(
                         Stream.of(host(backend), lower(backend.address().host()))
-                                .map(host -> new Place(host, backend.address().port())),
-                        place(backend)),
+                                .map(host -> new Target(host, backend.address().port())),
+                        target(backend)),
                 backend -> Stream.of(host(backend)),
                 backend -> Stream.of(firstLabel(backend)).filter(label -> labels.getOrDefault(label, 0) == 1));
         rules.forEach(rule -> bindServers(
@@ -266,9 +266,9 @@ public final class ServiceToHaproxyMatcher {
                 .isPresent();
     }
 
-    private Stream<Place> place(Backend backend) {
+    private Stream<Target> target(Backend backend) {
         return addresses.apply(backend).or(() -> literal(backend)).stream()
-                .map(address -> new Place(address, backend.address().port()));
+                .map(address -> new Target(address, backend.address().port()));
     }
 
     private static <K, V> void add(Map<K, List<V>> map, K key, V value) {
@@ -286,7 +286,7 @@ public final class ServiceToHaproxyMatcher {
     }
 
     /** Returns the normalised service names that this backend's name could stand for. */
-    private static Set<String> meanings(String backend) {
+    private static Set<String> baseNames(String backend) {
         String name = plain(backend);
         Set<String> forms = new LinkedHashSet<>(Set.of(name));
         PREFIXES.stream().filter(name::startsWith).forEach(prefix -> forms.add(name.substring(prefix.length())));

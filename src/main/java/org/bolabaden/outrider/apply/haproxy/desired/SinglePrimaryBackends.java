@@ -61,7 +61,7 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
     public static SinglePrimaryBackends of(DesiredState desired, UserHaproxyConfig userFiles) {
         Map<String, Pool> pools = new HashMap<>();
         for (DesiredState.Pool pool : desired.pools()) {
-            if (pool.exclusive()) {
+            if (pool.singlePrimary()) {
                 add(pool, userFiles, pools);
             }
         }

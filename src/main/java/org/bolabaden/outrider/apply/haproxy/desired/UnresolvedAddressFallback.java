@@ -20,7 +20,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
  */
 public final class UnresolvedAddressFallback {
     // The placeholder in an output for a host name that has no address yet (RFC 5737).
-    private static final String NOWHERE = "192.0.2.1";
+    private static final String PLACEHOLDER = "192.0.2.1";
 
     private UnresolvedAddressFallback() {}
 
@@ -50,6 +50,6 @@ public final class UnresolvedAddressFallback {
     /** Returns the address that a server connects to, or empty if it is only a placeholder. */
     static Optional<InetAddress> real(ServerState server) {
         return server.address()
-                .filter(address -> !address.getHostAddress().equals(NOWHERE) && !address.isAnyLocalAddress());
+                .filter(address -> !address.getHostAddress().equals(PLACEHOLDER) && !address.isAnyLocalAddress());
     }
 }

@@ -36,30 +36,29 @@ public final class BindAddressAvailabilityCheck implements OutputCheck {
     }
 
     @Override
-    public List<String> problems(List<CandidateOutput> candidates) {
+    public List<String> errors(List<CandidateOutput> candidates) {
         List<CandidateOutput> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == ProxyKind.HAPROXY)
                 .toList();
-        List<String> problems = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         Set<BindAddress> known = onDisk(ours);
         Map<BindAddress, Path> seen = new HashMap<>();
-        TrialPortBinder trials = new TrialPortBinder();
+        TrialPortBinder binder = new TrialPortBinder();
         boolean sameNetwork = network.isOurs();
         for (CandidateOutput candidate : ours) {
             Path output = candidate.template().output();
             for (BindAddress bind : BindAddress.parse(candidate.text())) {
                 Path first = seen.putIfAbsent(bind, output);
                 if (first != null) {
-                    problems.add(output + ": bind " + bind + ": is bound twice, "
+                    errors.add(output + ": bind " + bind + ": is bound twice, "
                             + (first.equals(output) ? "earlier in this file" : "also in " + first)
                             + "; give one of them another port or address");
                 } else if (sameNetwork && !known.contains(bind)) {
-                    trials.fault(bind, known)
-                            .ifPresent(fault -> problems.add(output + ": bind " + bind + ": " + fault));
+                    binder.fault(bind, known).ifPresent(fault -> errors.add(output + ": bind " + bind + ": " + fault));
                 }
             }
         }
-        return problems;
+        return errors;
     }
 
     /** Returns the addresses that HAProxy's files on disk bind already; a bind may move from one file to another. */

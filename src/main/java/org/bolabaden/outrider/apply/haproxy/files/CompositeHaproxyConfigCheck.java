@@ -13,22 +13,22 @@ import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
  * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this
  * machine's usable ports.
  *
- * @param judges the checks, in order. The first that finds an error ends the run, since an invalid file is not worth a
+ * @param checks the checks, in order. The first that finds an error ends the run, since an invalid file is not worth a
  *     trial bind.
- * @param surroundings supplies what our templates take from the machine and from the previous file
+ * @param environment supplies what our templates take from the machine and from the previous file
  */
-public record CompositeHaproxyConfigCheck(List<OutputCheck> judges, TemplateEnvironment surroundings)
+public record CompositeHaproxyConfigCheck(List<OutputCheck> checks, TemplateEnvironment environment)
         implements OutputCheck, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
-        return surroundings.causes(now);
+        return environment.causes(now);
     }
 
     @Override
-    public List<String> problems(List<CandidateOutput> candidates) {
-        return judges.stream()
-                .map(judge -> judge.problems(candidates))
-                .filter(problems -> !problems.isEmpty())
+    public List<String> errors(List<CandidateOutput> candidates) {
+        return checks.stream()
+                .map(check -> check.errors(candidates))
+                .filter(errors -> !errors.isEmpty())
                 .findFirst()
                 .orElse(List.of());
     }
@@ -39,8 +39,8 @@ public record CompositeHaproxyConfigCheck(List<OutputCheck> judges, TemplateEnvi
     }
 
     @Override
-    public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
-        return surroundings.complete(model, earlier);
+    public TemplateModel complete(TemplateModel model, PreviousOutput previous) {
+        return environment.complete(model, previous);
     }
 
     @Override

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /** Turns HAProxy's log about a configuration into error lines for operators. Pure. */
 public final class ConfigErrorParser {
-    private static final int MAX_FAULTS = 10;
-    private static final int MAX_FAULT = 500;
+    private static final int MAX_ERRORS = 10;
+    private static final int MAX_ERROR_LENGTH = 500;
     private static final Pattern ALERT = Pattern.compile("\\[ALERT]\\s*(?:\\([0-9]+\\)\\s*)?: (?:config : )?(.*)");
     private static final Pattern PLACE = Pattern.compile("(?:[Pp]arsing )?\\[([^\\]]+):([0-9]+)]\\s?:? (.*)");
     // These lines of HAProxy only summarise earlier errors, and are dropped.
@@ -25,7 +25,7 @@ public final class ConfigErrorParser {
      *
      * @param paths maps each file that HAProxy names to the path that is shown instead
      */
-    public static List<String> faults(List<String> log, Map<Path, Path> paths) {
+    public static List<String> errors(List<String> log, Map<Path, Path> paths) {
         return log.stream()
                 .map(ALERT::matcher)
                 .filter(Matcher::matches)
@@ -33,7 +33,7 @@ public final class ConfigErrorParser {
                 .filter(text -> !ECHO.matcher(text).matches())
                 .map(text -> shown(text, paths))
                 .distinct()
-                .limit(MAX_FAULTS)
+                .limit(MAX_ERRORS)
                 .toList();
     }
 
@@ -43,7 +43,7 @@ public final class ConfigErrorParser {
         for (Map.Entry<Path, Path> path : paths.entrySet()) {
             placed = placed.replace(path.getKey().toString(), path.getValue().toString());
         }
-        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(placed), MAX_FAULT)
+        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(placed), MAX_ERROR_LENGTH)
                 .replaceAll("\\s+", " ");
     }
 }

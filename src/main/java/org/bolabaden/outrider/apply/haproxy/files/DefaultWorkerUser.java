@@ -14,9 +14,9 @@ final class DefaultWorkerUser {
     private DefaultWorkerUser() {}
 
     /** Returns a {@code global} section that sets the user and group, or an empty string. */
-    static String of(PreviousOutput earlier) {
+    static String of(PreviousOutput previous) {
         boolean known = has("/etc/passwd") && has("/etc/group");
-        return known && isRoots(earlier.output()) ? "global\n  user haproxy\n  group haproxy\n" : "";
+        return known && isRoots(previous.output()) ? "global\n  user haproxy\n  group haproxy\n" : "";
     }
 
     private static boolean has(String file) {

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  */
 public final class HaproxySyntaxCheck implements OutputCheck {
     /** The time limit of {@code haproxy -c}. 5,000 servers take only 136 ms, but a name lookup may hang. */
-    public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final List<Path> USUAL = List.of(Path.of("/usr/sbin"), Path.of("/usr/local/sbin"));
     // What "haproxy -c" prints for a file without listeners, as rendered from a registry without services. The file is
@@ -33,20 +33,20 @@ public final class HaproxySyntaxCheck implements OutputCheck {
     private static final Map<String, String> WITHOUT_LOOKUPS = Map.of("OUTRIDER_CHECK", "1");
 
     private final ProcessRunner runner;
-    private final Duration limit;
+    private final Duration timeout;
     private final List<Path> programs;
 
     /**
      * Creates the check by {@code haproxy -c}.
      *
      * @param runner runs the program
-     * @param limit the time limit of one run
+     * @param timeout the time limit of one run
      * @param program the HAProxy executable; if empty, it is looked for in the {@code PATH} and the usual system
      *     directories
      */
-    public HaproxySyntaxCheck(ProcessRunner runner, Duration limit, Optional<Path> program) {
+    public HaproxySyntaxCheck(ProcessRunner runner, Duration timeout, Optional<Path> program) {
         this.runner = runner;
-        this.limit = limit;
+        this.timeout = timeout;
         this.programs =
                 program.map(List::of).orElseGet(() -> searchPath(System.getenv().getOrDefault("PATH", "")));
     }
@@ -73,7 +73,7 @@ public final class HaproxySyntaxCheck implements OutputCheck {
     }
 
     @Override
-    public List<String> problems(List<CandidateOutput> candidates) {
+    public List<String> errors(List<CandidateOutput> candidates) {
         Optional<Path> program = program();
         List<CandidateOutput> ours = candidates.stream()
                 .filter(HaproxySyntaxCheck::isOurs)
@@ -88,16 +88,16 @@ public final class HaproxySyntaxCheck implements OutputCheck {
                     + ": cannot be checked, the haproxy binary was not found: install haproxy, or give"
                     + " templates[].validate a command that checks the file where HAProxy runs");
         }
-        return problems(program.get(), ours);
+        return errors(program.get(), ours);
     }
 
     private static boolean isOurs(CandidateOutput candidate) {
-        boolean judgedByCommand = !candidate.template().isBuiltin()
+        boolean checkedByCommand = !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
-        return candidate.proxy() == ProxyKind.HAPROXY && !judgedByCommand;
+        return candidate.proxy() == ProxyKind.HAPROXY && !checkedByCommand;
     }
 
-    private List<String> problems(Path program, List<CandidateOutput> candidates) {
+    private List<String> errors(Path program, List<CandidateOutput> candidates) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "-c"));
         Map<Path, Path> shown = new LinkedHashMap<>();
         for (CandidateOutput candidate : candidates) {
@@ -106,14 +106,14 @@ public final class HaproxySyntaxCheck implements OutputCheck {
         }
         String output =
                 String.join(", ", shown.values().stream().map(Path::toString).toList());
-        return switch (runner.run(command, WITHOUT_LOOKUPS, limit)) {
+        return switch (runner.run(command, WITHOUT_LOOKUPS, timeout)) {
             case ProcessRunner.Result.Ended ended
             when ended.exit() == 0 || ended.output().contains(NO_LISTENER) -> List.of();
             case ProcessRunner.Result.Ended ended -> {
                 // HAProxy quotes the words that it rejects, so secrets in its output must be masked.
-                ProgramOutputRedactor said = ProgramOutputRedactor.about(
+                ProgramOutputRedactor redactor = ProgramOutputRedactor.about(
                         candidates.stream().map(CandidateOutput::text).collect(Collectors.joining("\n")));
-                yield faults(ended, output, shown).stream().map(said::shown).toList();
+                yield errors(ended, output, shown).stream().map(redactor::shown).toList();
             }
             case ProcessRunner.Result.TimedOut timedOut ->
                 List.of(output + ": " + program + " -c did not end within "
@@ -125,10 +125,10 @@ public final class HaproxySyntaxCheck implements OutputCheck {
         };
     }
 
-    private static List<String> faults(ProcessRunner.Result.Ended ended, String output, Map<Path, Path> shown) {
-        List<String> faults = ConfigErrorParser.faults(ended.output().lines().toList(), shown);
-        return faults.isEmpty()
+    private static List<String> errors(ProcessRunner.Result.Ended ended, String output, Map<Path, Path> shown) {
+        List<String> errors = ConfigErrorParser.errors(ended.output().lines().toList(), shown);
+        return errors.isEmpty()
                 ? List.of(output + ": haproxy -c ended with " + ended.exit() + ": " + ended.lastLine())
-                : faults;
+                : errors;
     }
 }

@@ -38,14 +38,14 @@ final class OccupiedPorts {
         this.events = events;
     }
 
-    TemplateModel leftOut(TemplateModel model, PreviousOutput earlier) {
-        if (!earlier.input().equals(TEMPLATE)) {
+    TemplateModel leftOut(TemplateModel model, PreviousOutput previous) {
+        if (!previous.input().equals(TEMPLATE)) {
             return model;
         }
         Set<BindAddress> haproxyBinds =
-                Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
-        Set<String> notes = earlier.force() ? Set.of() : notes(earlier);
-        TrialPortBinder trials = new TrialPortBinder();
+                Set.copyOf(BindAddress.parse(previous.file().orElse("")));
+        Set<String> notes = previous.force() ? Set.of() : notes(previous);
+        TrialPortBinder binder = new TrialPortBinder();
         Map<String, String> held = new TreeMap<>();
         for (ServiceModel service : model.tcp()) {
             if (!service.notBound().isEmpty()) {
@@ -53,7 +53,7 @@ final class OccupiedPorts {
             }
             if (notes.contains("# Port " + service.port() + " is not bound: " + KEPT + ".")) {
                 held.put(service.name(), KEPT);
-            } else if (isHeld(service, model.haproxy(), haproxyBinds, trials)) {
+            } else if (isHeld(service, model.haproxy(), haproxyBinds, binder)) {
                 held.put(service.name(), hasListener(service.port()) ? KEPT : IN_USE);
             }
         }
@@ -61,38 +61,38 @@ final class OccupiedPorts {
         if (!ours && !held.isEmpty() && !NetworkNamespaceCheck.listensHere(haproxyBinds)) {
             held.clear();
         }
-        tell(model, held);
+        report(model, held);
         TemplateModel bound = held.isEmpty() ? model : TemplateModel.notBinding(model, held);
-        return !ours || canBindHop(model, haproxyBinds, trials) ? bound : TemplateModel.withoutHop(bound);
+        return !ours || canBindHop(model, haproxyBinds, binder) ? bound : TemplateModel.withoutHop(bound);
     }
 
     /**
      * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
      * the hop by headers.
      */
-    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, TrialPortBinder trials) {
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, TrialPortBinder binder) {
         String desired = model.hop().bind().isEmpty()
                 ? model.maintenance().bind()
                 : model.hop().bind();
         return desired.isEmpty()
                 || BindAddress.parse("bind " + desired).stream()
                         .allMatch(bind -> haproxyBinds.contains(bind)
-                                || trials.fault(bind).isEmpty());
+                                || binder.fault(bind).isEmpty());
     }
 
     private static boolean isHeld(
-            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, TrialPortBinder trials) {
+            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, TrialPortBinder binder) {
         return haproxy.tcpBinds(service.port()).stream()
                 .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
-                .map(bind -> trials.fault(bind, haproxyBinds))
+                .map(bind -> binder.fault(bind, haproxyBinds))
                 .flatMap(Optional::stream)
                 .anyMatch(fault -> fault.startsWith(TrialPortBinder.HELD));
     }
 
-    private static Set<String> notes(PreviousOutput earlier) {
-        return earlier
+    private static Set<String> notes(PreviousOutput previous) {
+        return previous
                 .file()
-                .or(() -> earlier.kept().get().stream().findFirst())
+                .or(() -> previous.kept().get().stream().findFirst())
                 .filter(text -> text.contains(KEPT))
                 .stream()
                 .flatMap(String::lines)
@@ -104,12 +104,12 @@ final class OccupiedPorts {
     private static boolean hasListener(int port) {
         try {
             return SocketOwners.read(port).isListening();
-        } catch (IOException untold) {
+        } catch (IOException unreadable) {
             return true;
         }
     }
 
-    private void tell(TemplateModel model, Map<String, String> held) {
+    private void report(TemplateModel model, Map<String, String> held) {
         Map<String, Integer> ports = new TreeMap<>();
         model.tcp().stream()
                 .filter(service -> held.containsKey(service.name()))

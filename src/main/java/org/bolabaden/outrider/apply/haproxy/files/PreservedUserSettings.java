@@ -41,12 +41,12 @@ final class PreservedUserSettings {
      *
      * @param standard the sections to use if there never was a file
      */
-    static PreservedConfigModel of(PreviousOutput earlier, HaproxyModel haproxy, String standard) {
-        Optional<String> file = earlier.file();
+    static PreservedConfigModel of(PreviousOutput previous, HaproxyModel haproxy, String standard) {
+        Optional<String> file = previous.file();
         if (file.isPresent() && isSource(file.get())) {
             return kept(sections(file.get(), haproxy), haproxy);
         }
-        return earlier.kept().get().stream()
+        return previous.kept().get().stream()
                 .filter(PreservedUserSettings::isSource)
                 .findFirst()
                 .map(text -> kept(sections(text, haproxy), haproxy))

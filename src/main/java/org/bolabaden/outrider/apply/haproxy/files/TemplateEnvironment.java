@@ -34,7 +34,7 @@ public final class TemplateEnvironment {
     private static final Path IPV6 = Path.of("/proc/self/net/if_inet6");
 
     private final NetworkNamespaceCheck network;
-    private final OccupiedPorts held;
+    private final OccupiedPorts occupiedPorts;
 
     /**
      * Creates the environment without reading anything.
@@ -44,33 +44,33 @@ public final class TemplateEnvironment {
      */
     public TemplateEnvironment(Supplier<OptionalLong> worker, EventSink events) {
         this.network = new NetworkNamespaceCheck(worker);
-        this.held = new OccupiedPorts(network, events);
+        this.occupiedPorts = new OccupiedPorts(network, events);
     }
 
     /** Adds the user's settings and the IPv6 state to the model, and leaves out the ports that other programs hold. */
-    public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+    public TemplateModel complete(TemplateModel model, PreviousOutput previous) {
         TemplateModel found = TemplateModel.complete(
                 model,
-                ipv6(model, earlier),
-                PreservedUserSettings.of(earlier, model.haproxy(), DefaultWorkerUser.of(earlier)));
-        return held.leftOut(found, earlier);
+                ipv6(model, previous),
+                PreservedUserSettings.of(previous, model.haproxy(), DefaultWorkerUser.of(previous)));
+        return occupiedPorts.leftOut(found, previous);
     }
 
     /** The services that were left out because another program holds their port. */
     List<Cause> causes(Instant now) {
-        return held.causes(now);
+        return occupiedPorts.causes(now);
     }
 
-    private Ipv6Model ipv6(TemplateModel model, PreviousOutput earlier) {
+    private Ipv6Model ipv6(TemplateModel model, PreviousOutput previous) {
         // If the kernel has no IPv6, an IPv6 bind keeps HAProxy from starting.
         if (!Files.exists(IPV6)) {
             return new Ipv6Model(false, Set.of());
         }
-        String before = earlier.file()
-                .or(() -> earlier.kept().get().stream().findFirst())
+        String before = previous.file()
+                .or(() -> previous.kept().get().stream().findFirst())
                 .orElse("");
-        Set<Integer> ports = ports(model, earlier.input());
-        Set<Integer> taken = earlier.force() ? new HashSet<>() : taken(before);
+        Set<Integer> ports = ports(model, previous.input());
+        Set<Integer> taken = previous.force() ? new HashSet<>() : taken(before);
         ports.removeAll(taken);
         BindAddress.parse(before).stream()
                 .filter(bind -> bind.host().equals("::"))

@@ -58,7 +58,7 @@ final class TrialPortBinder {
                     .isListening(at -> (at instanceof Inet6Address) == bind.ipv6()
                             && !at.isAnyLocalAddress()
                             && !known.contains(at));
-        } catch (IOException untold) {
+        } catch (IOException unreadable) {
             return false;
         }
     }
@@ -93,11 +93,11 @@ final class TrialPortBinder {
         return ipv6Listeners;
     }
 
-    private static Optional<String> reason(BindAddress bind, String said) {
-        if (said.contains("in use")) {
+    private static Optional<String> reason(BindAddress bind, String message) {
+        if (message.contains("in use")) {
             return Optional.of(HELD + "; stop that program, or give another port or address to bind");
         }
-        if (said.contains("cannot assign")) {
+        if (message.contains("cannot assign")) {
             return Optional.of(bind.host() + " is not an address of this machine; give one that is, or *");
         }
         // Other bind errors, such as "permission denied", are not reported: HAProxy may have more rights than we do.

@@ -123,7 +123,7 @@ record BackendToServiceConverter(
                 Optional.empty(),
                 BackendTls.DEFAULT,
                 check.orElseGet(() -> connection(server)),
-                file.map(written -> written.wire(server, host))
+                file.map(written -> written.protocol(server, host))
                         .orElse(new BackendProtocol(server.tls(), !server.tls(), false, 0, host)),
                 Optional.of(new FollowedServer(
                         server.ref().backend(),

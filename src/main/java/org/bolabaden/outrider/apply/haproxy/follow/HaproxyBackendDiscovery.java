@@ -32,7 +32,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
     private final Map<String, String> seen = new ConcurrentHashMap<>();
     private Optional<ActualState> actual = Optional.empty();
     private Map<String, HaproxyCfgHealthCheck> checks = Map.of();
-    private List<Object> madeOf = List.of();
+    private List<Object> lastInputs = List.of();
     private volatile FollowedRegistry services;
     private volatile boolean fileChanged;
 
@@ -45,11 +45,11 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
         this.services = FollowedRegistry.none(written.get().registry());
         settings.socket()
                 .filter(_ -> follows)
-                .flatMap(HaproxyBackendDiscovery::ask)
+                .flatMap(HaproxyBackendDiscovery::read)
                 .ifPresent(this::take);
     }
 
-    private static Optional<ActualState> ask(String socket) {
+    private static Optional<ActualState> read(String socket) {
         try {
             return Optional.of(ActualState.read(new RuntimeSocket(socket).followed(true)));
         } catch (IOException notThere) {
@@ -66,8 +66,8 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
         }
         ActualState now = actual.get();
         List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
-        if (!inputs.equals(madeOf)) {
-            madeOf = inputs;
+        if (!inputs.equals(lastInputs)) {
+            lastInputs = inputs;
             services = FollowedRegistry.of(
                     user.registry(), user.settings().healthChecks().schedule(), now, checks);
             services.registry()
@@ -92,7 +92,7 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
             HaproxyConfigLocator.Found found = new HaproxyConfigLocator(config, List.of()).read(now.worker());
             fileChanged = found.changed();
             checks = HaproxyCfgHealthCheck.byBackend(found.text(), found.changed());
-            madeOf = List.of();
+            lastInputs = List.of();
         }
         actual = Optional.of(now);
         return !running().registry().equals(before);

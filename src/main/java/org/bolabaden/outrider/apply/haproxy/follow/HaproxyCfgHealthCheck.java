@@ -30,7 +30,7 @@ final class HaproxyCfgHealthCheck {
 
     private final Map<String, ServerCheckOptions> servers = new HashMap<>();
     private final Map<String, ServerCheckOptions> templates = new HashMap<>();
-    private final Optional<HealthCheckCopier> copy;
+    private final Optional<HealthCheckCopier> copier;
     private final Optional<String> timeout;
     private final boolean namesRole;
     private final boolean checksTls;
@@ -38,7 +38,7 @@ final class HaproxyCfgHealthCheck {
 
     private HaproxyCfgHealthCheck(
             ProxySection section, Optional<ProxySection> certain, List<HaproxyFrontends.Bind> binds) {
-        copy = certain.map(HealthCheckCopier::new);
+        copier = certain.map(HealthCheckCopier::new);
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
         UnimportedConfigLines lines = new UnimportedConfigLines(section);
@@ -117,7 +117,7 @@ final class HaproxyCfgHealthCheck {
     }
 
     /** Returns how HAProxy speaks to the server. Whether its certificate is valid is left to HAProxy's check. */
-    BackendProtocol wire(ServerState server, Optional<String> host) {
+    BackendProtocol protocol(ServerState server, Optional<String> host) {
         ServerCheckOptions options = options(server).orElse(ServerCheckOptions.NONE);
         return new BackendProtocol(
                 server.tls(), false, options.value("proto").equals(Optional.of("h2")), options.proxyProtocol(), host);
@@ -127,12 +127,12 @@ final class HaproxyCfgHealthCheck {
      * Returns a copy of the server's check; empty if it has none, if that only connects, or if the copy is not certain.
      */
     Optional<HealthCheckDefinition> of(ServerState server, HealthCheckDefinition.Schedule usual) {
-        if (copy.isEmpty() || !server.checkEnabled()) {
+        if (copier.isEmpty() || !server.checkEnabled()) {
             return Optional.empty();
         }
         return options(server)
-                .flatMap(options ->
-                        schedule(options, usual).flatMap(schedule -> copy.get().of(server, options, schedule)));
+                .flatMap(options -> schedule(options, usual)
+                        .flatMap(schedule -> copier.get().of(server, options, schedule)));
     }
 
     /** A healthy server is asked no more often than the file says, and has as long to answer. */

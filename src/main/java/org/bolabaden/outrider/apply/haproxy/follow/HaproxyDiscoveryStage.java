@@ -27,11 +27,11 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  * delay the reconcile loop's next command.
  */
 public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    private final HaproxyBackendDiscovery source;
+    private final HaproxyBackendDiscovery discovery;
     private final HaproxySyncStage haproxy;
-    private final Followers followers;
+    private final Listeners listeners;
     private final AllowedActionsReporter actions;
     private final PeriodicWorker worker;
 
@@ -47,25 +47,25 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
      * @param reports takes HAProxy's report of every server
      * @param actions is called if a backend's allowed actions have changed
      */
-    public record Followers(
+    public record Listeners(
             Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports, Runnable actions) {}
 
     public HaproxyDiscoveryStage(
-            HaproxyBackendDiscovery source, HaproxySyncStage haproxy, Followers followers, EventSink events) {
-        this.source = source;
+            HaproxyBackendDiscovery discovery, HaproxySyncStage haproxy, Listeners listeners, EventSink events) {
+        this.discovery = discovery;
         this.haproxy = haproxy;
-        this.followers = followers;
+        this.listeners = listeners;
         this.actions = new AllowedActionsReporter(events);
         this.worker = new PeriodicWorker(
                 "haproxy-follower",
                 Duration.ofMinutes(2),
-                PACE,
+                INTERVAL,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
     }
 
-    private Duration turn() {
+    private Duration iterate() {
         Optional<ActualState> now = haproxy.actual();
         Map<BackendId, ServerRef> servers = haproxy.servers();
         if (!now.equals(taken) || !servers.equals(mapped)) {
@@ -74,14 +74,14 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
             now.ifPresent(this::take);
         }
         if (actions.report(haproxy.actions())) {
-            followers.actions().run();
+            listeners.actions().run();
         }
-        return TimerCoalescer.pause(PACE);
+        return TimerCoalescer.pause(INTERVAL);
     }
 
     private void take(ActualState actual) {
-        if (source.take(actual)) {
-            followers.services().accept(actual);
+        if (discovery.take(actual)) {
+            listeners.services().accept(actual);
         }
         report(actual);
     }
@@ -90,23 +90,23 @@ public final class HaproxyDiscoveryStage implements Stage, DiagnosticsProvider {
     @Override
     public void configure(Configuration running) {
         followed = FollowedRegistry.servers(running.registry());
-        source.lastReading().ifPresent(this::report);
+        discovery.lastReading().ifPresent(this::report);
     }
 
     private synchronized void report(ActualState actual) {
-        HaproxyServerReportFactory reader = new HaproxyServerReportFactory(actual, haproxy.writtenChecks());
+        HaproxyServerReportFactory factory = new HaproxyServerReportFactory(actual, haproxy.writtenChecks());
         Map<BackendId, ServerRef> servers = new HashMap<>(haproxy.servers());
         servers.putAll(followed);
         Map<BackendId, HaproxyServerReport> reports = new HashMap<>();
-        servers.forEach((backend, server) -> reader.of(server, Optional.ofNullable(reported.get(backend)))
+        servers.forEach((backend, server) -> factory.of(server, Optional.ofNullable(reported.get(backend)))
                 .ifPresent(report -> reports.put(backend, report)));
         reported = reports;
-        followers.reports().accept(reports);
+        listeners.reports().accept(reports);
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        return source.causes(now);
+        return discovery.causes(now);
     }
 
     @Override

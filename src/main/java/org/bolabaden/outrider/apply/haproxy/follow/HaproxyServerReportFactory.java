@@ -19,10 +19,10 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
         return actual.server(ref).map(server -> {
             HaproxyServerReport now = of(server);
             boolean reloaded =
-                    now.state() == HaproxyServerReport.State.UP && now.response() == HaproxyServerReport.Answer.PENDING;
+                    now.state() == HaproxyServerReport.State.UP && now.outcome() == HaproxyServerReport.Outcome.PENDING;
             return last.filter(known -> reloaded
                             ? known.isCheckedDown()
-                            : known.state() == now.state() && known.said().equals(now.said()) && isVague(server))
+                            : known.state() == now.state() && known.message().equals(now.message()) && isVague(server))
                     .orElse(now);
         });
     }
@@ -39,15 +39,15 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
         ProxyStats row = actual.serverStats().get(checked.ref());
         if (row == null || !checked.checkEnabled()) {
             return new HaproxyServerReport(
-                    state(server), HaproxyServerReport.Answer.UNCHECKED, HaproxyServerReport.Question.HEALTH, "");
+                    state(server), HaproxyServerReport.Outcome.UNCHECKED, HaproxyServerReport.Purpose.HEALTH, "");
         }
-        HaproxyServerReport.Answer response =
-                server.inMaintenance() ? HaproxyServerReport.Answer.PENDING : answer(checked, row);
+        HaproxyServerReport.Outcome response =
+                server.inMaintenance() ? HaproxyServerReport.Outcome.PENDING : response(checked, row);
         return new HaproxyServerReport(
                 state(server),
                 response,
                 request(checked, row),
-                response.fails() ? row.checkSaid().replace("* ", "") : "",
+                response.fails() ? row.checkText().replace("* ", "") : "",
                 checks.of(checked.ref(), actual));
     }
 
@@ -70,11 +70,11 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
         return server.operational() == 0 ? HaproxyServerReport.State.DOWN : HaproxyServerReport.State.UP;
     }
 
-    private static HaproxyServerReport.Answer answer(ServerState server, ProxyStats row) {
+    private static HaproxyServerReport.Outcome response(ServerState server, ProxyStats row) {
         return switch (HealthCheckTypeDetector.result(row)) {
-            case "", "INI", "UNK" -> HaproxyServerReport.Answer.PENDING;
-            case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Answer.PASSED;
-            case "L4CON", "L4TOUT" -> HaproxyServerReport.Answer.NO_CONNECTION;
+            case "", "INI", "UNK" -> HaproxyServerReport.Outcome.PENDING;
+            case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Outcome.PASSED;
+            case "L4CON", "L4TOUT" -> HaproxyServerReport.Outcome.NO_CONNECTION;
             case "L7STS", "L7RSP" ->
                 declinedIf(row, failure -> DatabaseRoleCheckRecognizer.mayDeclineWith(failure.code()));
             // HAProxy waits for what a step expects until its timeout, however soon a replica has answered.
@@ -84,37 +84,37 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
                         failure -> failure.expectedRole()
                                 || failure.expectedAnything()
                                 || (failure.vague() && !row.isHttp() && server.checkedWhereItServes()));
-            case "PROCERR" -> HaproxyServerReport.Answer.DECLINED;
-            default -> HaproxyServerReport.Answer.FAILED;
+            case "PROCERR" -> HaproxyServerReport.Outcome.DECLINED;
+            default -> HaproxyServerReport.Outcome.FAILED;
         };
     }
 
-    private static HaproxyServerReport.Answer declinedIf(ProxyStats row, Predicate<Layer7CheckFailure> test) {
+    private static HaproxyServerReport.Outcome declinedIf(ProxyStats row, Predicate<Layer7CheckFailure> test) {
         return row.failure().filter(test).isPresent()
-                ? HaproxyServerReport.Answer.DECLINED
-                : HaproxyServerReport.Answer.FAILED;
+                ? HaproxyServerReport.Outcome.DECLINED
+                : HaproxyServerReport.Outcome.FAILED;
     }
 
-    private static HaproxyServerReport.Question request(ServerState server, ProxyStats row) {
+    private static HaproxyServerReport.Purpose request(ServerState server, ProxyStats row) {
         if (row.failure()
                 .filter(failure -> failure.expectedRole()
                         || (server.port() == DatabaseRoleCheckRecognizer.VAULT_PORT
                                 && DatabaseRoleCheckRecognizer.isOfVaultStandby(failure.code())))
                 .isPresent()) {
-            return HaproxyServerReport.Question.ROLE;
+            return HaproxyServerReport.Purpose.ROLE;
         }
         if (row.isHttp()) {
-            return HaproxyServerReport.Question.HEALTH;
+            return HaproxyServerReport.Purpose.HEALTH;
         }
         if (server.checkedWhereItServes()) {
             return row.failure()
                             .filter(failure -> failure.inScript() || failure.vague())
                             .isPresent()
-                    ? HaproxyServerReport.Question.PERHAPS_ROLE
-                    : HaproxyServerReport.Question.HEALTH;
+                    ? HaproxyServerReport.Purpose.PERHAPS_ROLE
+                    : HaproxyServerReport.Purpose.HEALTH;
         }
         return server.checkPort() == DatabaseRoleCheckRecognizer.PATRONI_PORT
-                ? HaproxyServerReport.Question.PATRONI
-                : HaproxyServerReport.Question.PERHAPS_ROLE;
+                ? HaproxyServerReport.Purpose.PATRONI
+                : HaproxyServerReport.Purpose.PERHAPS_ROLE;
     }
 }

@@ -28,21 +28,21 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  */
 public final class HaproxyReload implements ReloadStrategy {
     /** The time limit of a reload. HAProxy alone spends 2 s on retrying an address that it cannot bind. */
-    public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(15);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
     // The wait for a new worker after a failed command, which may still have reloaded. HAProxy retries a bind for 2 s.
-    private static final Duration AFTER_COMPLAINT = Duration.ofMillis(2_500);
+    private static final Duration AFTER_FAILED_COMMAND = Duration.ofMillis(2_500);
     // The shorter wait for a new worker if the reload command started none last time. The full wait would delay all
     // outputs at each attempt.
     private static final Duration AFTER_NO_WORKER = Duration.ofSeconds(5);
     // HAProxy is asked several times, because the old worker may still answer a connection that was already waiting.
-    private static final int LOOKS = 5;
-    private static final long LOOK_NANOS = 50_000_000;
+    private static final int POLLS = 5;
+    private static final long POLL_NANOS = 50_000_000;
 
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
-    private final Optional<HaproxyReconcileLoop> applier;
+    private final Optional<HaproxyReconcileLoop> reconcileLoop;
     private final ProcessRunner runner;
     private final Consumer<Outcome> listener;
     private final Duration limit;
@@ -57,7 +57,7 @@ public final class HaproxyReload implements ReloadStrategy {
      *
      * @param runtime the worker's runtime API; if empty, only the master tells of a new worker
      * @param master the master socket; if empty, the templates' commands reload
-     * @param applier restores the runtime state on the new worker, if present
+     * @param reconcileLoop restores the runtime state on the new worker, if present
      * @param runner runs the templates' commands; once it is closed, no reload is waited for
      * @param listener receives each outcome, on the thread that reloads
      * @param limit the time limit of the whole reload, apart from a command's own 30 s
@@ -65,25 +65,25 @@ public final class HaproxyReload implements ReloadStrategy {
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
-            Optional<HaproxyReconcileLoop> applier,
+            Optional<HaproxyReconcileLoop> reconcileLoop,
             ProcessRunner runner,
             Consumer<Outcome> listener,
             Duration limit) {
-        this(runtime, master, applier, runner, listener, limit, Ticker.SYSTEM);
+        this(runtime, master, reconcileLoop, runner, listener, limit, Ticker.SYSTEM);
     }
 
     /** Creates a reloader that takes its time from the given ticker, for simulations. */
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
-            Optional<HaproxyReconcileLoop> applier,
+            Optional<HaproxyReconcileLoop> reconcileLoop,
             ProcessRunner runner,
             Consumer<Outcome> listener,
             Duration limit,
             Ticker ticker) {
         this.runtime = runtime;
         this.master = master;
-        this.applier = applier;
+        this.reconcileLoop = reconcileLoop;
         this.runner = runner;
         this.listener = listener;
         this.limit = limit;
@@ -104,17 +104,17 @@ public final class HaproxyReload implements ReloadStrategy {
 
     private Outcome attempt(Template template) throws ReloadFailedException {
         long from = ticker.nanos();
-        ReloadVerifier newWorker = new ReloadVerifier(runtime, master, runner::stopped, ticker);
-        writtenWhileAway = newWorker.nobodyBefore() ? Optional.of(template) : Optional.empty();
-        if (newWorker.nobodyBefore()) {
+        ReloadVerifier verifier = new ReloadVerifier(runtime, master, runner::stopped, ticker);
+        writtenWhileAway = verifier.wasNotRunning() ? Optional.of(template) : Optional.empty();
+        if (verifier.wasNotRunning()) {
             return new Outcome.Idle("HAProxy does not run; it reads the file when it starts");
         }
-        if (newWorker.masterAnswers()) {
-            ask(master.orElseThrow());
-            return live(newWorker, from, throughMaster(newWorker), Optional.empty());
+        if (verifier.masterAnswers()) {
+            requestReload(master.orElseThrow());
+            return live(verifier, from, throughMaster(verifier), Optional.empty());
         }
         if (!template.reload().isEmpty()) {
-            return byCommand(template.reload(), newWorker, from);
+            return byCommand(template.reload(), verifier, from);
         }
         if (master.isEmpty()) {
             return new Outcome.Idle(
@@ -125,23 +125,23 @@ public final class HaproxyReload implements ReloadStrategy {
                 + "; start HAProxy with -W -S and that path");
     }
 
-    private long throughMaster(ReloadVerifier newWorker) throws ReloadFailedException {
-        OptionalLong pid = newWorker.await(ticker.nanos() + limit.toNanos());
+    private long throughMaster(ReloadVerifier verifier) throws ReloadFailedException {
+        OptionalLong pid = verifier.await(ticker.nanos() + limit.toNanos());
         return pid.orElseThrow(() -> new ReloadFailedException(
                 "no new worker of HAProxy came up within " + seconds(limit) + "; its log says why"));
     }
 
     /** Reloads by the template's command. A new worker proves success, whatever the command's exit status is. */
-    private Outcome byCommand(List<String> command, ReloadVerifier newWorker, long from) throws ReloadFailedException {
+    private Outcome byCommand(List<String> command, ReloadVerifier verifier, long from) throws ReloadFailedException {
         Optional<String> failure = runCommand(command);
-        if (!newWorker.visible()) {
+        if (!verifier.visible()) {
             if (failure.isPresent()) {
                 throw new ReloadFailedException(failure.get());
             }
             return new Outcome.Live(Duration.ofNanos(ticker.nanos() - from));
         }
         Duration timeout = timeout(command, failure);
-        OptionalLong pid = newWorker.await(ticker.nanos() + timeout.toNanos());
+        OptionalLong pid = verifier.await(ticker.nanos() + timeout.toNanos());
         if (pid.isEmpty()) {
             ineffective = failure.isEmpty() ? command : ineffective;
             throw new ReloadFailedException(failure.orElseGet(() -> name(command)
@@ -150,16 +150,17 @@ public final class HaproxyReload implements ReloadStrategy {
                     + " log says why"));
         }
         ineffective = List.of();
-        return live(newWorker, from, pid.getAsLong(), failure.map(text -> "HAProxy has reloaded, but " + text));
+        return live(verifier, from, pid.getAsLong(), failure.map(text -> "HAProxy has reloaded, but " + text));
     }
 
     private Duration timeout(List<String> command, Optional<String> failure) {
-        Duration max = failure.isPresent() ? AFTER_COMPLAINT : ineffective.equals(command) ? AFTER_NO_WORKER : limit;
+        Duration max =
+                failure.isPresent() ? AFTER_FAILED_COMMAND : ineffective.equals(command) ? AFTER_NO_WORKER : limit;
         return max.compareTo(limit) < 0 ? max : limit;
     }
 
-    private Outcome live(ReloadVerifier newWorker, long from, long pid, Optional<String> failure) {
-        Optional<String> unproven = newWorker.prove(pid, applier, ticker.nanos() + limit.toNanos());
+    private Outcome live(ReloadVerifier verifier, long from, long pid, Optional<String> failure) {
+        Optional<String> unproven = verifier.prove(pid, reconcileLoop, ticker.nanos() + limit.toNanos());
         return new Outcome.Live(Duration.ofNanos(ticker.nanos() - from), unproven.or(() -> failure));
     }
 
@@ -174,7 +175,7 @@ public final class HaproxyReload implements ReloadStrategy {
 
     @Override
     public List<String> missing(String text) {
-        boolean down = applier.isPresent() && applier.get().actual().isEmpty();
+        boolean down = reconcileLoop.isPresent() && reconcileLoop.get().actual().isEmpty();
         if (runtime.isEmpty() || down) {
             return List.of();
         }
@@ -199,18 +200,19 @@ public final class HaproxyReload implements ReloadStrategy {
     /** Returns the defined frontends and backends that HAProxy still lacks after it was asked several times. */
     private List<String> lasting(SortedSet<String> defined) {
         List<String> missing = List.of();
-        for (int look = 0; look < LOOKS; look++) {
+        for (int poll = 0; poll < POLLS; poll++) {
             missing = missing(defined, runtime.orElseThrow());
             if (missing.isEmpty()) {
                 return missing;
             }
-            ticker.rest(LOOK_NANOS);
+            ticker.sleep(POLL_NANOS);
         }
         return missing;
     }
 
     /**
-     * Returns the proxies that the text defines. The result is cached, since nearly every iteration passes the same text.
+     * Returns the proxies that the text defines. The result is cached, since nearly every iteration passes the same
+     * text.
      */
     private synchronized SortedSet<String> defined(String text) {
         if (!text.equals(lastText)) {
@@ -234,13 +236,13 @@ public final class HaproxyReload implements ReloadStrategy {
         }
     }
 
-    private static void ask(MasterSocket master) throws ReloadFailedException {
+    private static void requestReload(MasterSocket master) throws ReloadFailedException {
         try {
             Optional<List<String>> refused = master.reload();
             if (refused.isPresent()) {
-                List<String> faults = ConfigErrorParser.faults(refused.get(), Map.of());
+                List<String> errors = ConfigErrorParser.errors(refused.get(), Map.of());
                 throw new ReloadFailedException("HAProxy refused the file: "
-                        + (faults.isEmpty() ? "its log says why" : String.join("; ", faults)));
+                        + (errors.isEmpty() ? "its log says why" : String.join("; ", errors)));
             }
         } catch (IOException cutShort) {
             // HAProxy 2.6 may close before it answers, since its master restarts itself. The workers show whether it
@@ -250,7 +252,7 @@ public final class HaproxyReload implements ReloadStrategy {
 
     private Optional<String> runCommand(List<String> command) throws ReloadFailedException {
         String name = name(command);
-        return switch (runner.run(command, Map.of(), COMMAND_LIMIT)) {
+        return switch (runner.run(command, Map.of(), COMMAND_TIMEOUT)) {
             case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> Optional.empty();
             case ProcessRunner.Result.Ended ended ->
                 Optional.of(name + " ended with " + ended.exit() + ": " + ended.lastLine());

@@ -13,13 +13,14 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 
 /**
  * Waits for the new worker of a reload. An answering socket proves nothing: the old worker answers too, and commands
- * sent to it during the reload are lost. So the verifier compares process ids, and waits until the reconcile loop has read the
- * new worker.
+ * sent to it during the reload are lost. So the verifier compares process ids, and waits until the reconcile loop has
+ * read the new worker.
  */
 final class ReloadVerifier {
     private static final long POLL_NANOS = 2_000_000;
-    // The reconcile loop is woken this often in case it found the old worker again; reading 1,000 servers takes some 10 ms.
-    private static final long LOOK_NANOS = 25_000_000;
+    // The reconcile loop is woken this often in case it found the old worker again; reading 1,000 servers takes some 10
+    // ms.
+    private static final long WAKE_NANOS = 25_000_000;
 
     private static final long MASTER_NANOS = 3_000_000_000L;
 
@@ -52,7 +53,7 @@ final class ReloadVerifier {
         long end = ticker.nanos() + MASTER_NANOS;
         Optional<HaproxyProcessList> found = processes();
         while (found.isEmpty() && master.isPresent() && workerAnswers && ticker.nanos() - end < 0 && !ended()) {
-            ticker.rest(POLL_NANOS);
+            ticker.sleep(POLL_NANOS);
             found = processes();
         }
         return found;
@@ -63,7 +64,7 @@ final class ReloadVerifier {
     }
 
     /** Returns true if HAProxy was not running before the reload, as far as its sockets tell. */
-    boolean nobodyBefore() {
+    boolean wasNotRunning() {
         boolean askable = runtime.isPresent() || master.isPresent();
         return askable && workerBefore.isEmpty() && processesBefore.isEmpty();
     }
@@ -96,13 +97,13 @@ final class ReloadVerifier {
      * Waits until the new worker answers and the reconcile loop has proven a plan on it.
      *
      * @param pid the new worker
-     * @param applier makes the worker match the plan, if present
+     * @param reconcileLoop makes the worker match the plan, if present
      * @param end the {@code Ticker.nanos()} at which to give up
      * @return what could not be proven in time; empty if everything was
      */
-    Optional<String> prove(long pid, Optional<HaproxyReconcileLoop> applier, long end) {
-        if (applier.isPresent()) {
-            return follows(applier.get(), pid, end)
+    Optional<String> prove(long pid, Optional<HaproxyReconcileLoop> reconcileLoop, long end) {
+        if (reconcileLoop.isPresent()) {
+            return follows(reconcileLoop.get(), pid, end)
                     ? Optional.empty()
                     : Optional.of("HAProxy has reloaded, but its new worker " + pid
                             + " is not yet confirmed to have the intended server states and weights");
@@ -150,12 +151,12 @@ final class ReloadVerifier {
                 || now.uptimeSeconds() < workerBefore.get().uptimeSeconds();
     }
 
-    private boolean follows(HaproxyReconcileLoop applier, long pid, long end) {
-        long lookAt = ticker.nanos();
-        while (!applier.followed(pid)) {
-            if (ticker.nanos() - lookAt >= 0) {
-                applier.lookFor(pid);
-                lookAt = ticker.nanos() + LOOK_NANOS;
+    private boolean follows(HaproxyReconcileLoop reconcileLoop, long pid, long end) {
+        long wakeAt = ticker.nanos();
+        while (!reconcileLoop.followed(pid)) {
+            if (ticker.nanos() - wakeAt >= 0) {
+                reconcileLoop.readNowFor(pid);
+                wakeAt = ticker.nanos() + WAKE_NANOS;
             }
             if (!pause(end)) {
                 return false;
@@ -170,24 +171,23 @@ final class ReloadVerifier {
             return false;
         }
         // A reload that takes seconds is not slowed down further by five hundred requests in each.
-        ticker.rest(Math.clamp((ticker.nanos() - began) / 50, POLL_NANOS, LOOK_NANOS));
+        ticker.sleep(Math.clamp((ticker.nanos() - began) / 50, POLL_NANOS, WAKE_NANOS));
         return true;
     }
 
     private Optional<WorkerInfo> worker() {
-        return answer(
-                runtime, socket -> WorkerInfo.parse(socket.ask("show info").getFirst()));
+        return query(runtime, socket -> WorkerInfo.parse(socket.ask("show info").getFirst()));
     }
 
     private Optional<HaproxyProcessList> processes() {
-        return answer(master, MasterSocket::processes);
+        return query(master, MasterSocket::processes);
     }
 
-    private interface Asked<S, T> {
+    private interface Query<S, T> {
         T of(S socket) throws IOException;
     }
 
-    private static <S, T> Optional<T> answer(Optional<S> socket, Asked<S, T> request) {
+    private static <S, T> Optional<T> query(Optional<S> socket, Query<S, T> request) {
         try {
             return socket.isEmpty() ? Optional.empty() : Optional.of(request.of(socket.get()));
         } catch (IOException notNow) {

@@ -17,9 +17,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  *
  * @param socket the current worker's runtime API
  * @param master knows the old workers; if empty, their sessions are not counted
- * @param applier knows which backend each of HAProxy's servers stands for
+ * @param reconcileLoop knows which backend each of HAProxy's servers stands for
  */
-public record BackendSessionCounter(RuntimeSocket socket, Optional<MasterSocket> master, HaproxyReconcileLoop applier) {
+public record BackendSessionCounter(
+        RuntimeSocket socket, Optional<MasterSocket> master, HaproxyReconcileLoop reconcileLoop) {
     /**
      * The load of one backend's server.
      *
@@ -39,7 +40,8 @@ public record BackendSessionCounter(RuntimeSocket socket, Optional<MasterSocket>
      * @throws IOException when the present worker, the master or an old worker does not answer in time
      */
     public Map<BackendId, Busy> read(Set<BackendId> backends) throws IOException {
-        Map<BackendId, ServerRef> bound = applier.reading()
+        Map<BackendId, ServerRef> bound = reconcileLoop
+                .reading()
                 .statistics()
                 .map(last -> last.mapping().servers())
                 .orElse(Map.of());

@@ -28,27 +28,27 @@ public record HoldTable(RuntimeSocket socket) {
      * @param waited how many have had to wait
      * @param turnedAway how many have got the maintenance page
      */
-    public record Counts(long waited, Duration max, long turnedAway) {
+    public record Counts(long waited, Duration maxWait, long turnedAway) {
         public static final Counts NONE = new Counts(0, Duration.ZERO, 0);
 
         /** Returns the higher of each count, so that a reload takes none back. */
         public Counts orMore(Counts other) {
             return new Counts(
                     Math.max(waited, other.waited),
-                    Collections.max(List.of(max, other.max)),
+                    Collections.max(List.of(maxWait, other.maxWait)),
                     Math.max(turnedAway, other.turnedAway));
         }
     }
 
     /** Returns HAProxy's version if it lacks the action {@code pause}. */
     public Optional<String> tooOld() throws IOException {
-        Matcher version = BEFORE_PAUSE.matcher(socket.say("show version").strip());
+        Matcher version = BEFORE_PAUSE.matcher(socket.request("show version").strip());
         return version.lookingAt() ? Optional.of(version.group()) : Optional.empty();
     }
 
     /** Returns true if the running HAProxy has the table. */
     public boolean exists() throws IOException {
-        return socket.say("show table").contains("table: " + HopBackendNames.HOLD + ",");
+        return socket.request("show table").contains("table: " + HopBackendNames.HOLD + ",");
     }
 
     public void keep(String hold, Instant until) throws IOException {
@@ -60,7 +60,7 @@ public record HoldTable(RuntimeSocket socket) {
     }
 
     private void lease(String hold, long second) throws IOException {
-        String refusal = socket.say("set " + TABLE + " key " + hold + " data.gpt0 " + second)
+        String refusal = socket.request("set " + TABLE + " key " + hold + " data.gpt0 " + second)
                 .strip();
         if (!refusal.isEmpty()) {
             throw new IOException("HAProxy refuses to change its " + TABLE + ": " + refusal);
@@ -69,9 +69,9 @@ public record HoldTable(RuntimeSocket socket) {
 
     /** Returns the counts since HAProxy's last reload, at which the waiting requests were counted anew. */
     public Counts counts(String hold) throws IOException {
-        String entry = socket.say("show " + TABLE + " key " + hold);
-        String max = socket.say("show " + TABLE + " key " + hold + ":longest");
-        return new Counts(field(entry, "gpc0"), Duration.ofMillis(field(max, "gpt0")), field(entry, "gpc1"));
+        String entry = socket.request("show " + TABLE + " key " + hold);
+        String maxWait = socket.request("show " + TABLE + " key " + hold + ":longest");
+        return new Counts(field(entry, "gpc0"), Duration.ofMillis(field(maxWait, "gpt0")), field(entry, "gpc1"));
     }
 
     private static long field(String entry, String name) {

@@ -29,23 +29,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
- * workers. It runs on its own thread, and searches often after a switch or a reload, then every few seconds. Without such
- * a pool its thread only runs the {@link OldWorkerSessionLimitEnforcer}.
+ * workers. It runs on its own thread, and searches often after a switch or a reload, then every few seconds. Without
+ * such a pool its thread only runs the {@link OldWorkerSessionLimitEnforcer}.
  *
- * <p>The reconcile loop shuts a server's sessions in the same line that takes the server out; this class handles the sessions
- * that the reconcile loop cannot reach or that end late. Stopping it changes nothing in HAProxy.
+ * <p>The reconcile loop shuts a server's sessions in the same line that takes the server out; this class handles the
+ * sessions that the reconcile loop cannot reach or that end late. Stopping it changes nothing in HAProxy.
  */
 public final class NonPrimarySessionCloser implements PrimaryFailoverListener, Stage {
-    // The thread counts as stuck if one iteration takes longer. An iteration waits a second for each old HAProxy worker that
+    // The thread counts as stuck if one iteration takes longer. An iteration waits a second for each old HAProxy worker
+    // that
     // does not answer.
-    private static final Duration MAX_TURN = Duration.ofMinutes(2);
-    private static final long MAX_REST = Duration.ofSeconds(30).toNanos();
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(2);
+    private static final long MAX_PAUSE = Duration.ofSeconds(30).toNanos();
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
     private static final String NO_SERVER = "none";
 
     private final CurrentWorkerSessions current;
     private final OldWorkerSessionCloser old;
-    private final Optional<OldWorkerSessionLimitEnforcer> sweep;
+    private final Optional<OldWorkerSessionLimitEnforcer> limitEnforcer;
     private final EventSink events;
     private final PrimarySwitchListener listener;
     private final Clock clock;
@@ -54,23 +55,23 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     private final Object lock = new Object();
     private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
     // The changes of primary that are not reported yet, at most one for each service. Guarded by the lock.
-    private final Map<ServiceName, Untold> unreported = new LinkedHashMap<>();
+    private final Map<ServiceName, UnreportedSwitch> unreported = new LinkedHashMap<>();
 
     /** A change of primary in HAProxy, whose report waits until the sessions in old workers have been closed. */
-    private record Untold(PrimarySwitchDetector.Switch move, long since) {}
+    private record UnreportedSwitch(PrimarySwitchDetector.Switch change, long since) {}
 
     /**
      * Creates the session closer; {@link #start()} begins the work.
      *
      * @param socket the current worker's runtime API
      * @param master the master socket; without it old workers cannot be reached, which is reported when it matters
-     * @param sweep empty if the life of old workers is up to a file of the user's
+     * @param limitEnforcer empty if the life of old workers is up to a file of the user's
      * @param listener is called on the closer's thread
      */
     public NonPrimarySessionCloser(
             RuntimeSocket socket,
             Optional<MasterSocket> master,
-            Optional<OldWorkerSessionLimitEnforcer> sweep,
+            Optional<OldWorkerSessionLimitEnforcer> limitEnforcer,
             EventSink events,
             PrimarySwitchListener listener,
             Clock clock,
@@ -78,37 +79,38 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
         this.ticker = ticker;
         this.current = new CurrentWorkerSessions(socket);
         this.old = new OldWorkerSessionCloser(master, events, ticker);
-        this.sweep = sweep;
+        this.limitEnforcer = limitEnforcer;
         this.events = events;
         this.listener = listener;
         this.clock = clock;
         this.worker = new PeriodicWorker(
                 "haproxy-sessions",
-                MAX_TURN,
+                MAX_ITERATION,
                 SessionShutdownSchedule.SWEEP,
                 LAST_EXCHANGE,
-                () -> Duration.ofNanos(turn()),
+                () -> Duration.ofNanos(iterate()),
                 bug -> events.emit(Event.error("haproxy_cuts_fault").reason(bug.toString())));
     }
 
     @Override
-    public void wanted(SinglePrimaryBackends pools) {
+    public void setDesired(SinglePrimaryBackends pools) {
         synchronized (lock) {
             if (pools.equals(schedule.pools())) {
                 return;
             }
-            schedule.want(pools, ticker.nanos());
+            schedule.setDesired(pools, ticker.nanos());
         }
         worker.wake();
     }
 
     @Override
-    public void switched(PrimarySwitchDetector.Switch move, Map<ServerRef, Integer> sessions) {
+    public void switched(PrimarySwitchDetector.Switch change, Map<ServerRef, Integer> sessions) {
         synchronized (lock) {
             long now = ticker.nanos();
-            move.left().forEach(server -> schedule.left(server, sessions.getOrDefault(server, 0), move.news(), now));
-            if (move.news()) {
-                unreported.put(move.service(), new Untold(move, now));
+            change.left()
+                    .forEach(server -> schedule.left(server, sessions.getOrDefault(server, 0), change.isNew(), now));
+            if (change.isNew()) {
+                unreported.put(change.service(), new UnreportedSwitch(change, now));
                 schedule.checkSoon(now);
             }
         }
@@ -119,27 +121,27 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
      * Reports the changes of primary that were made before this pass of closing sessions began. Reporting them sooner
      * would be wrong, since old HAProxy workers could still send traffic to the old primary.
      */
-    private void tellSwitches(long began) {
-        List<PrimarySwitchDetector.Switch> moves = new ArrayList<>();
+    private void reportSwitches(long began) {
+        List<PrimarySwitchDetector.Switch> changes = new ArrayList<>();
         synchronized (lock) {
-            unreported.values().removeIf(one -> one.since() - began <= 0 && moves.add(one.move()));
+            unreported.values().removeIf(one -> one.since() - began <= 0 && changes.add(one.change()));
         }
-        moves.forEach(move -> {
-            events.emit(switchEvent(move));
-            move.to()
+        changes.forEach(change -> {
+            events.emit(switchEvent(change));
+            change.to()
                     .ifPresent(
-                            server -> listener.noted(move.service(), Failover.Kind.APPLIED, clock.instant(), server));
+                            server -> listener.noted(change.service(), Failover.Kind.APPLIED, clock.instant(), server));
         });
     }
 
-    private static Event switchEvent(PrimarySwitchDetector.Switch move) {
-        String from = move.from().orElse(NO_SERVER);
-        String to = move.to().orElse(NO_SERVER);
+    private static Event switchEvent(PrimarySwitchDetector.Switch change) {
+        String from = change.from().orElse(NO_SERVER);
+        String to = change.to().orElse(NO_SERVER);
         Event event = Event.info("primary_switched")
-                .service(move.service())
+                .service(change.service())
                 .change(from, to)
-                .reason("HAProxy sends new sessions to " + (move.to().isPresent() ? to : "no server"));
-        return move.to().isPresent() ? event.backend(to) : event;
+                .reason("HAProxy sends new sessions to " + (change.to().isPresent() ? to : "no server"));
+        return change.to().isPresent() ? event.backend(to) : event;
     }
 
     @Override
@@ -148,7 +150,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             schedule.checkSoon(ticker.nanos());
         }
         old.reloaded();
-        sweep.ifPresent(OldWorkerSessionLimitEnforcer::reloaded);
+        limitEnforcer.ifPresent(OldWorkerSessionLimitEnforcer::reloaded);
         worker.wake();
     }
 
@@ -162,7 +164,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     }
 
     /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next iteration. */
-    public long turn() {
+    public long iterate() {
         SinglePrimaryBackends pools;
         long wait;
         long began = ticker.nanos();
@@ -174,23 +176,23 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
             }
         }
         if (wait > 0) {
-            long untilSweep = sweep.map(due -> due.turn(began)).orElse(MAX_REST);
-            return Math.min(Math.min(wait, untilSweep), MAX_REST);
+            long untilSweep = limitEnforcer.map(due -> due.sweepIfDue(began)).orElse(MAX_PAUSE);
+            return Math.min(Math.min(wait, untilSweep), MAX_PAUSE);
         }
-        SessionShutdownSchedule.Look look = look(pools);
+        SessionShutdownSchedule.Search search = search(pools);
         List<SessionShutdownSchedule.Report> reports;
         synchronized (lock) {
-            reports = schedule.looked(look, began, ticker.nanos());
+            reports = schedule.searched(search, began, ticker.nanos());
         }
-        tellSwitches(began);
-        reports.forEach(this::tell);
+        reportSwitches(began);
+        reports.forEach(this::report);
         return 0;
     }
 
-    private SessionShutdownSchedule.Look look(SinglePrimaryBackends pools) {
+    private SessionShutdownSchedule.Search search(SinglePrimaryBackends pools) {
         CurrentWorkerSessions.@Nullable Found found = inCurrent(pools);
         OldWorkerClient.Found others = old.cut(this::stale, found == null ? 0 : found.pid(), found != null);
-        return new SessionShutdownSchedule.Look(
+        return new SessionShutdownSchedule.Search(
                 found == null ? Map.of() : found.sessions(), others.sessions(), found != null && others.whole());
     }
 
@@ -219,13 +221,13 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
         }
     }
 
-    private void tell(SessionShutdownSchedule.Report report) {
+    private void report(SessionShutdownSchedule.Report report) {
         switch (report) {
             case SessionShutdownSchedule.Report.Done done -> {
                 events.emit(Event.info("sessions_cut")
                         .service(done.service())
                         .backend(done.endpoint())
-                        .reason(done.inCurrent() + " closed in HAProxy's current worker, " + old.words(done.inOld()))
+                        .reason(done.inCurrent() + " closed in HAProxy's current worker, " + old.describe(done.inOld()))
                         .took(done.took()));
                 listener.noted(
                         done.service(),

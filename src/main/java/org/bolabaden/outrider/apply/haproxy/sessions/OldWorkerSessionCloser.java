@@ -50,7 +50,7 @@ final class OldWorkerSessionCloser {
     OldWorkerClient.Found cut(Predicate<ServerRef> stale, long current, boolean up) {
         if (workers.isEmpty()) {
             if (reloaded.get()) {
-                tell("haproxy.master_socket is not set, so sessions in the workers"
+                report("haproxy.master_socket is not set, so sessions in the workers"
                         + " that a reload left behind stay connected to a former primary");
             }
             return new OldWorkerClient.Found(Map.of(), true);
@@ -67,7 +67,7 @@ final class OldWorkerSessionCloser {
     }
 
     /** Describes the number of sessions cut in old workers, for the log. */
-    String words(int sessions) {
+    String describe(int sessions) {
         return master.isEmpty()
                 ? "none closed in old workers, which cannot be reached without haproxy.master_socket"
                 : sessions + " in old workers";
@@ -79,11 +79,11 @@ final class OldWorkerSessionCloser {
             silent = up;
             silentSince = now;
         } else if (now - silentSince >= TIMEOUT) {
-            tell(why.getMessage() + ", so sessions in old workers stay connected to a former primary");
+            report(why.getMessage() + ", so sessions in old workers stay connected to a former primary");
         }
     }
 
-    private void tell(String reason) {
+    private void report(String reason) {
         unreachable.begins(() -> Event.warn("old_workers_unreachable").reason(reason));
     }
 }

@@ -40,7 +40,7 @@ public final class OldWorkerSessionLimitEnforcer {
     }
 
     /** Sweeps if that is due, and returns the nanoseconds until the next sweep. Confined to one thread. */
-    long turn(long now) {
+    long sweepIfDue(long now) {
         if (reloaded.getAndSet(false)) {
             dueAt = OptionalLong.of(now + Math.min(dueIn(now), AFTER_RELOAD));
         }

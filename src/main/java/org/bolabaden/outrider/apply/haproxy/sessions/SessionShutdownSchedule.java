@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to search next for sessions to servers that must have none, and what to report about those that were cut.
- * Pure: the time is an argument. Confined to one thread.
+ * Decides when to search next for sessions to servers that must have none, and what to report about those that were
+ * cut. Pure: the time is an argument. Confined to one thread.
  *
  * <p>Established sessions end at once. A session that is still connecting ends late in some HAProxy versions, and
  * retries in an old worker. So after each switch or reload the searches follow each other closely, then ever more
@@ -29,7 +29,7 @@ final class SessionShutdownSchedule {
     /** One and a half times the {@code timeout connect} of the files that we render; HAProxy does not tell its own. */
     static final Duration SETTLED = Duration.ofMillis(750);
     /** How long a session can keep connecting: with {@code retries 3}, four attempts of 500 ms, and as long between. */
-    static final Duration LIVELY = Duration.ofSeconds(4);
+    static final Duration FREQUENT = Duration.ofSeconds(4);
 
     static final Duration SWEEP = Duration.ofSeconds(2);
     /** The operator is warned if sessions are still there after this time. */
@@ -44,17 +44,17 @@ final class SessionShutdownSchedule {
     private static final int GROWTH = 4;
     // A search costs HAProxy more time the more sessions it has. Searches may take a tenth of a worker's time after a
     // change of primary or a reload, and else a hundredth.
-    private static final int LIVELY_SHARE = 10;
+    private static final int FREQUENT_SHARE = 10;
     private static final int SWEEP_SHARE = 100;
     // The pause is bounded, because a silent HAProxy worker also makes a search slow, and must not delay the searches
     // in the other workers.
-    private static final long MAX_LIVELY_GAP = Duration.ofMillis(500).toNanos();
+    private static final long MAX_FREQUENT_GAP = Duration.ofMillis(500).toNanos();
     private static final long MAX_SWEEP_GAP = Duration.ofSeconds(10).toNanos();
 
     private final Map<ServerRef, Episode> episodes = new LinkedHashMap<>();
     private final Map<ServerRef, Long> reportedAt = new HashMap<>();
     private SinglePrimaryBackends pools = SinglePrimaryBackends.NONE;
-    private boolean lively;
+    private boolean frequent;
     private long disturbedAt;
     private long nextAt;
     private OptionalLong cleanWorker = OptionalLong.empty();
@@ -67,7 +67,7 @@ final class SessionShutdownSchedule {
      * @param old the sessions in old workers by server, under names that are never reused
      * @param whole whether every worker that could have sessions was asked
      */
-    record Look(Map<ServerRef, Integer> current, Map<ServerRef, Set<String>> old, boolean whole) {
+    record Search(Map<ServerRef, Integer> current, Map<ServerRef, Set<String>> old, boolean whole) {
         int left(ServerRef server) {
             return current.getOrDefault(server, 0)
                     + old.getOrDefault(server, Set.of()).size();
@@ -115,7 +115,7 @@ final class SessionShutdownSchedule {
      * Sets which servers of each single-primary pool may have sessions. A change schedules a search for sessions to the
      * other servers.
      */
-    void want(SinglePrimaryBackends next, long now) {
+    void setDesired(SinglePrimaryBackends next, long now) {
         if (next.equals(pools)) {
             return;
         }
@@ -147,14 +147,14 @@ final class SessionShutdownSchedule {
      * have left some behind.
      */
     void checkSoon(long now) {
-        lively = true;
+        frequent = true;
         disturbedAt = now;
         nextAt = now;
     }
 
     /**
-     * Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a search
-     * due.
+     * Takes another thread's reading of the current worker. Returns true if it shows stray sessions, which makes a
+     * search due.
      */
     boolean read(ActualState actual, long now) {
         boolean stray = actual.serverStats().keySet().stream()
@@ -165,7 +165,7 @@ final class SessionShutdownSchedule {
         if (stray) {
             nextAt = now;
             // A sweep that is under way may have skipped this worker.
-            disturbedAt = lively ? disturbedAt : now;
+            disturbedAt = frequent ? disturbedAt : now;
         }
         return stray;
     }
@@ -179,7 +179,7 @@ final class SessionShutdownSchedule {
 
     /** Returns true if no switch or reload is recent, and the last search found no session to cut. */
     boolean isAtRest() {
-        return !lively && episodes.isEmpty();
+        return !frequent && episodes.isEmpty();
     }
 
     /** Returns true if there is no single-primary pool, and so nothing to look for. */
@@ -201,13 +201,13 @@ final class SessionShutdownSchedule {
      * @param began when the search began
      * @param now when it ended
      */
-    List<Report> looked(Look look, long began, long now) {
-        look.current().forEach((ref, count) -> note(ref, now, count, Set.of()));
-        look.old().forEach((ref, names) -> note(ref, now, 0, names));
+    List<Report> searched(Search search, long began, long now) {
+        search.current().forEach((ref, count) -> note(ref, now, count, Set.of()));
+        search.old().forEach((ref, names) -> note(ref, now, 0, names));
         List<Report> reports = new ArrayList<>();
         episodes.entrySet().removeIf(entry -> {
-            Report report = report(entry.getKey(), entry.getValue(), look, began, now);
-            if (report != null && worthTelling(entry.getKey(), entry.getValue(), now)) {
+            Report report = report(entry.getKey(), entry.getValue(), search, began, now);
+            if (report != null && worthReporting(entry.getKey(), entry.getValue(), now)) {
                 reports.add(report);
             }
             return report instanceof Report.Done;
@@ -235,20 +235,20 @@ final class SessionShutdownSchedule {
         return episodes.computeIfAbsent(server, ref -> new Episode(pool.service(), pool.endpoint(ref.server()), now));
     }
 
-    private static @Nullable Report report(ServerRef server, Episode episode, Look look, long began, long now) {
-        int left = look.left(server);
+    private static @Nullable Report report(ServerRef server, Episode episode, Search search, long began, long now) {
+        int left = search.left(server);
         Duration since = Duration.ofNanos(now - episode.since);
-        if (left == 0 && look.whole() && began - episode.since >= SETTLED.toNanos()) {
+        if (left == 0 && search.whole() && began - episode.since >= SETTLED.toNanos()) {
             return new Report.Done(episode.service, episode.endpoint, episode.current, episode.old.size(), since);
         }
         if (!episode.late && since.compareTo(TIMEOUT) >= 0) {
             episode.late = true;
-            return new Report.Late(episode.service, episode.endpoint, left, look.whole(), since);
+            return new Report.Late(episode.service, episode.endpoint, left, search.whole(), since);
         }
         return null;
     }
 
-    private boolean worthTelling(ServerRef server, Episode episode, long now) {
+    private boolean worthReporting(ServerRef server, Episode episode, long now) {
         if (episode.expected) {
             return true;
         }
@@ -257,10 +257,11 @@ final class SessionShutdownSchedule {
 
     private void schedule(long now, long took) {
         long elapsed = now - disturbedAt;
-        lively = lively && elapsed < LIVELY.toNanos();
-        long gap = lively
+        frequent = frequent && elapsed < FREQUENT.toNanos();
+        long gap = frequent
                 ? Math.max(
-                        Math.clamp(elapsed / GROWTH, MIN_GAP, MAX_GAP), Math.min(took * LIVELY_SHARE, MAX_LIVELY_GAP))
+                        Math.clamp(elapsed / GROWTH, MIN_GAP, MAX_GAP),
+                        Math.min(took * FREQUENT_SHARE, MAX_FREQUENT_GAP))
                 : Math.clamp(took * SWEEP_SHARE, SWEEP.toNanos(), MAX_SWEEP_GAP);
         // Search for stale sessions again at once if the primary changed or HAProxy reloaded during this search.
         nextAt = disturbedAt - (now - took) > 0 ? now : now + gap;

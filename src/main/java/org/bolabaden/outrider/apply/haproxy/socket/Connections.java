@@ -48,14 +48,14 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
     }
 
     @Override
-    public String say(String line) throws IOException {
+    public String request(String line) throws IOException {
         return String.join("\n", lines(line));
     }
 
     @Override
     public List<String> lines(String line) throws IOException {
         awaitTurn(false, System.nanoTime());
-        return converse(line, deadline, queue::add);
+        return exchange(line, deadline, queue::add);
     }
 
     @Override
@@ -65,7 +65,7 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
         queue.longTable().lock();
         try {
             awaitTurn(true, began);
-            return converse(line, deadline, queue::add);
+            return exchange(line, deadline, queue::add);
         } finally {
             queue.longTable().unlock();
         }
@@ -82,45 +82,45 @@ record Connections(SocketKind kind, String name, SocketAddress target, Duration 
         for (SocketQueue.Turn turn = queue.turn(isLong); turn != SocketQueue.Turn.GO; turn = queue.turn(isLong)) {
             Duration left = deadline.minusNanos(System.nanoTime() - began);
             if (turn == SocketQueue.Turn.KNOCK) {
-                knock(left);
+                probe(left);
             } else if (left.isPositive()) {
-                rest();
+                sleep();
             } else {
-                throw Conversation.late(name, deadline);
+                throw SocketRequest.late(name, deadline);
             }
         }
     }
 
-    private void knock(Duration left) throws IOException {
+    private void probe(Duration left) throws IOException {
         boolean answered = false;
         try {
-            converse(kind == SocketKind.MASTER ? "show proc" : "show cli level", left, queue::addKnock);
+            exchange(kind == SocketKind.MASTER ? "show proc" : "show cli level", left, queue::addProbe);
             answered = true;
         } catch (SocketTimeoutException silent) {
-            throw Conversation.late(name, deadline);
+            throw SocketRequest.late(name, deadline);
         } finally {
-            queue.knocked(answered);
+            queue.probed(answered);
         }
     }
 
-    private void rest() throws IOException {
+    private void sleep() throws IOException {
         try {
             Thread.sleep(STEP);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw Conversation.interrupted(name);
+            throw SocketRequest.interrupted(name);
         }
     }
 
-    private List<String> converse(String line, Duration within, Consumer<LateResponse> late) throws IOException {
+    private List<String> exchange(String line, Duration within, Consumer<LateResponse> late) throws IOException {
         // A host's name is looked up anew each time, because a container's address changes.
         SocketAddress to = target instanceof InetSocketAddress host
                 ? new InetSocketAddress(host.getHostString(), host.getPort())
                 : target;
         OpenResponses.begin();
         try {
-            return new Conversation(kind, name, within, line)
-                    .hold(to, (channel, unsent) -> late.accept(LateResponse.finish(channel, unsent)));
+            return new SocketRequest(kind, name, within, line)
+                    .send(to, (channel, unsent) -> late.accept(LateResponse.finish(channel, unsent)));
         } catch (SocketException refused) {
             throw file().flatMap(file -> file.explain(refused))
                     .<IOException>map(fault -> new SocketMisconfiguration.Found(name, fault, refused))

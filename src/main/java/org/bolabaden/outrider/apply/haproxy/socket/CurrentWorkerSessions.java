@@ -39,7 +39,7 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
             List<RuntimeApiCommand> cuts = new ArrayList<>();
             found.keySet().forEach(server -> cuts.add(new RuntimeApiCommand.ShutSessions(server)));
             socket.send(cuts);
-            for (Session session : Session.parseHungUp(socket.say("show sess"))) {
+            for (Session session : Session.parseHungUp(socket.request("show sess"))) {
                 found.computeIfPresent(session.server(), (_, count) -> count > 1 ? count - 1 : null);
             }
         }

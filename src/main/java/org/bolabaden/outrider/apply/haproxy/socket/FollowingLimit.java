@@ -9,7 +9,10 @@ import java.util.Optional;
  * in the heap.
  */
 public final class FollowingLimit {
-    /** The maximum number of servers, and also of backends. That many fit the JVM's heap of 256 MB, with room for a reload. */
+    /**
+     * The maximum number of servers, and also of backends. That many fit the JVM's heap of 256 MB, with room for a
+     * reload.
+     */
     public static final int MAX = 10_000;
 
     private FollowingLimit() {}
@@ -21,7 +24,7 @@ public final class FollowingLimit {
         private final transient SocketMisconfiguration fault;
 
         Exceeded(SocketMisconfiguration fault) {
-            super(fault.why() + ". " + fault.next());
+            super(fault.why() + ". " + fault.remedy());
             this.fault = fault;
         }
 

@@ -45,7 +45,7 @@ public final class MasterSocket {
      * @throws IOException if the master does not answer in time
      */
     public HaproxyProcessList processes() throws IOException {
-        return HaproxyProcessList.parse(prompt.say("show proc"));
+        return HaproxyProcessList.parse(prompt.request("show proc"));
     }
 
     /**
@@ -56,7 +56,7 @@ public final class MasterSocket {
      * @throws IOException if the master could not be asked; HAProxy was then probably not reloaded
      */
     public Optional<List<String>> reload() throws IOException {
-        List<String> lines = reloading.say("reload").lines().toList();
+        List<String> lines = reloading.request("reload").lines().toList();
         return lines.stream().anyMatch(line -> line.startsWith("Success=") && !line.equals("Success=1"))
                 ? Optional.of(lines)
                 : Optional.empty();
@@ -71,7 +71,7 @@ public final class MasterSocket {
      * @throws IOException if no response comes within a second
      */
     public String ask(long pid, List<String> commands) throws IOException {
-        return prompt.say(
+        return prompt.request(
                 commands.stream().map(command -> "@!" + pid + " " + command).collect(Collectors.joining(";")));
     }
 

@@ -17,7 +17,7 @@ public final class PersistentConnection implements AutoCloseable {
     private static final int CHUNK = 16_384;
 
     private final SocketChannel channel;
-    private boolean answering;
+    private boolean responsePending;
 
     public PersistentConnection() throws IOException {
         channel = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -30,7 +30,7 @@ public final class PersistentConnection implements AutoCloseable {
             throw new IOException(socket + " is not accepting connections");
         }
         send("prompt;" + commands);
-        answering = true;
+        responsePending = true;
         long end = System.nanoTime() + RuntimeSocket.DEFAULT_DEADLINE.toNanos();
         StringBuilder response = new StringBuilder();
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
@@ -44,7 +44,7 @@ public final class PersistentConnection implements AutoCloseable {
                 response.append(StandardCharsets.ISO_8859_1.decode(chunk.flip()));
             }
         }
-        answering = false;
+        responsePending = false;
         return response.toString();
     }
 
@@ -80,7 +80,7 @@ public final class PersistentConnection implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (answering) {
+        if (responsePending) {
             LateResponse.finish(channel, ByteBuffer.allocate(0));
             return;
         }

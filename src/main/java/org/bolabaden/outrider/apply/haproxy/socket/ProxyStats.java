@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param server the server's name; {@code BACKEND} in a backend's row
  * @param whole whether the row sums up the backend
  * @param checkStatus the last check's result, such as {@code L4OK}; empty: not checked
- * @param checkSaid the deciding check's last result, for operators; empty: not checked
+ * @param checkText the deciding check's last result, for operators; empty: not checked
  * @param algorithm the balancing algorithm, in a backend's row
  * @param hasCookie whether the backend has a persistence cookie, in a backend's row
  * @param backup whether it is a {@code backup} server
@@ -35,7 +35,7 @@ public record ProxyStats(
         String server,
         boolean whole,
         String checkStatus,
-        String checkSaid,
+        String checkText,
         String algorithm,
         boolean hasCookie,
         boolean backup,
@@ -83,7 +83,7 @@ public record ProxyStats(
                         row.text("svname"),
                         type == BACKEND_ROW,
                         row.text("check_status"),
-                        said(row, printable),
+                        describe(row, printable),
                         algorithm(row),
                         type == BACKEND_ROW && !row.text("cookie").isEmpty(),
                         type == SERVER_ROW && row.number("bck") == 1,
@@ -121,7 +121,7 @@ public record ProxyStats(
      *
      * @param printable the descriptions of earlier rows, since most servers have the same
      */
-    private static String said(ResponseTableCursor row, Map<String, String> printable) {
+    private static String describe(ResponseTableCursor row, Map<String, String> printable) {
         boolean agent = row.text("status").contains("(agent)");
         String status = row.text(agent ? "agent_status" : "check_status");
         if (status.isEmpty()) {
@@ -132,9 +132,11 @@ public record ProxyStats(
         String why = text.isBlank() || (!agent && status.contains("L7"))
                 ? row.text(agent ? "agent_desc" : "check_desc")
                 : text;
-        String said = (agent ? "agent-check " : "") + status + (code.isEmpty() || code.equals("0") ? "" : " " + code);
+        String description =
+                (agent ? "agent-check " : "") + status + (code.isEmpty() || code.equals("0") ? "" : " " + code);
         return printable.computeIfAbsent(
-                why.isBlank() ? said : said + " (" + why + ")", whole -> PrintableText.line(whole, MAX_REASON));
+                why.isBlank() ? description : description + " (" + why + ")",
+                whole -> PrintableText.line(whole, MAX_REASON));
     }
 
     /** Returns the number of sessions that are open now. */

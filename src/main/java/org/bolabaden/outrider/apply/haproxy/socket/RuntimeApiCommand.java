@@ -108,7 +108,7 @@ public sealed interface RuntimeApiCommand {
     }
 
     /** Interprets HAProxy's reply. An empty reply means success, except for the commands that answer with a text. */
-    default RuntimeReply judge(String text) {
+    default RuntimeReply parseReply(String text) {
         String bare = text.strip();
         boolean done =
                 switch (this) {

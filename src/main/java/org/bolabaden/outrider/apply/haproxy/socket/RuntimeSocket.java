@@ -82,11 +82,11 @@ public final class RuntimeSocket {
      * one is under way at a time. The other methods do not wait for it.
      */
     public List<List<String>> tables(String... requests) throws IOException {
-        return answers(exchange.longLines(String.join(";", requests)), requests);
+        return responses(exchange.longLines(String.join(";", requests)), requests);
     }
 
     List<List<String>> shortTables(String... requests) throws IOException {
-        return answers(exchange.lines(String.join(";", requests)), requests);
+        return responses(exchange.lines(String.join(";", requests)), requests);
     }
 
     /** Returns the only safe way to send {@code show servers state}. */
@@ -94,7 +94,8 @@ public final class RuntimeSocket {
         return stateTables;
     }
 
-    private static List<List<String>> answers(List<String> lines, String... requests) throws UnreadableReplyException {
+    private static List<List<String>> responses(List<String> lines, String... requests)
+            throws UnreadableReplyException {
         List<List<String>> responses = new ArrayList<>();
         int begin = 0;
         for (int at = 0; at < lines.size() - 1; at++) {
@@ -117,15 +118,15 @@ public final class RuntimeSocket {
      *
      * @throws IOException when HAProxy does not answer in time
      */
-    public String say(String command) throws IOException {
-        return exchange.say(command);
+    public String request(String command) throws IOException {
+        return exchange.request(command);
     }
 
     /** Sends the commands in their order, and returns what HAProxy said to each. */
     public List<RuntimeReply> send(List<RuntimeApiCommand> commands) throws IOException {
         List<RuntimeReply> replies = new ArrayList<>(commands.size());
         for (List<RuntimeApiCommand> line : pack(commands)) {
-            String response = exchange.say(
+            String response = exchange.request(
                     String.join(";", line.stream().map(RuntimeApiCommand::line).toList()));
             List<String> texts = line.size() == 1 ? List.of(response) : split(response);
             boolean clear = texts.size() == line.size();
@@ -133,7 +134,7 @@ public final class RuntimeSocket {
                 RuntimeApiCommand command = line.get(i);
                 // On HAProxy 2.6 some errors lack their closing blank line, so replies cannot be matched to commands.
                 // Each command is then sent again alone, which is safe.
-                replies.add(command.judge(clear ? texts.get(i) : exchange.say(command.line())));
+                replies.add(command.parseReply(clear ? texts.get(i) : exchange.request(command.line())));
             }
         }
         return replies;
@@ -228,7 +229,7 @@ public final class RuntimeSocket {
          *
          * @throws IOException if HAProxy does not answer in time; it may still have carried out the commands
          */
-        String say(String line) throws IOException;
+        String request(String line) throws IOException;
 
         /** Returns the socket's file, if it has one. */
         default Optional<SocketFileDiagnostics> file() {
@@ -237,7 +238,7 @@ public final class RuntimeSocket {
 
         /** Sends the line, and returns the response as {@link ResponseLineBuffer#lines} does. */
         default List<String> lines(String line) throws IOException {
-            return ResponseLineBuffer.split(say(line));
+            return ResponseLineBuffer.split(request(line));
         }
 
         /** Sends a line whose response may be long, when no other such line is under way. */

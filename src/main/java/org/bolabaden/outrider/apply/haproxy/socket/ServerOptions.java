@@ -37,7 +37,7 @@ public record ServerOptions(Map<String, List<String>> arguments) {
             "no-ssl-reuse no-tls-tickets no-renegotiate no-sslv3 no-tlsv10 no-tlsv11 no-tlsv12 no-tlsv13".split(" "));
     // The characters that are safe on the runtime socket. Spaces, ';' and quotes need escapes that differ by version,
     // and '$' starts a variable.
-    private static final Pattern SAYABLE = Pattern.compile("[A-Za-z0-9_.:/@,()%\\[\\]=+*{}?~^!&|-]+");
+    private static final Pattern SENDABLE = Pattern.compile("[A-Za-z0-9_.:/@,()%\\[\\]=+*{}?~^!&|-]+");
 
     /** The options of a plain server. HAProxy's own check is slow, because it is only a safety net beneath ours. */
     public static final ServerOptions PLAIN = of(List.of("check", "inter", "10s", "fall", "3", "rise", "2"));
@@ -68,7 +68,7 @@ public record ServerOptions(Map<String, List<String>> arguments) {
     }
 
     /** Returns an option of this server as haproxy.cfg writes it, such as {@code maxconn 100}. */
-    public String said(String option) {
+    public String text(String option) {
         return String.join(
                 " ",
                 Stream.concat(Stream.of(option), arguments.getOrDefault(option, List.of()).stream())
@@ -93,16 +93,16 @@ public record ServerOptions(Map<String, List<String>> arguments) {
     }
 
     /** Returns true if all options can be sent over the runtime socket without escaping. */
-    public boolean sayable() {
+    public boolean sendable() {
         return arguments.entrySet().stream()
-                .allMatch(option -> SAYABLE.matcher(option.getKey()).matches()
+                .allMatch(option -> SENDABLE.matcher(option.getKey()).matches()
                         && option.getValue().stream()
-                                .allMatch(value -> SAYABLE.matcher(value).matches()));
+                                .allMatch(value -> SENDABLE.matcher(value).matches()));
     }
 
     /** Returns the options as a server line of haproxy.cfg has them. */
     @Override
     public String toString() {
-        return arguments.keySet().stream().map(this::said).collect(Collectors.joining(" "));
+        return arguments.keySet().stream().map(this::text).collect(Collectors.joining(" "));
     }
 }

@@ -120,7 +120,7 @@ public record ServerState(
     }
 
     /** Returns why the server is in maintenance, or an empty string if a command or its file put it there. */
-    public String whoSaidMaintenance() {
+    public String maintenanceReason() {
         return (adminBits & FORCED_MAINT) != 0
                 ? ""
                 : (adminBits & UNRESOLVED) != 0

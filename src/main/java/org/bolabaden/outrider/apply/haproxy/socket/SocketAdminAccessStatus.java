@@ -9,7 +9,10 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
-/** Knows whether the runtime socket lets Outrider manage HAProxy. The reconcile loop's thread tells it, and any thread may ask. */
+/**
+ * Knows whether the runtime socket lets Outrider manage HAProxy. The reconcile loop's thread tells it, and any thread
+ * may ask.
+ */
 public final class SocketAdminAccessStatus {
 
     private static final Set<String> BELOW_ADMIN = Set.of("user", "operator");
@@ -18,7 +21,7 @@ public final class SocketAdminAccessStatus {
     private final RuntimeSocket socket;
     private volatile @Nullable SocketMisconfiguration fault;
     private long askedWorker = NO_WORKER;
-    private boolean met;
+    private boolean everAnswered;
 
     public SocketAdminAccessStatus(RuntimeSocket socket) {
         this.socket = socket;
@@ -35,14 +38,14 @@ public final class SocketAdminAccessStatus {
         } catch (IOException gone) {
             return Optional.empty();
         }
-        return access.fault().map(fault -> title(fault) + ": " + fault.why() + ". " + fault.next());
+        return access.fault().map(fault -> title(fault) + ": " + fault.why() + ". " + fault.remedy());
     }
 
     /** Asks each worker once for the socket's level, so that a low one is known before a failover needs a command. */
     public void answered(WorkerInfo worker) throws IOException {
-        met = true;
+        everAnswered = true;
         if (worker.pid() != askedWorker) {
-            String level = socket.say("show cli level").strip();
+            String level = socket.request("show cli level").strip();
             fault = BELOW_ADMIN.contains(level) ? belowAdmin(level) : null;
             // A worker that is leaving may close without a response.
             askedWorker = level.isEmpty() ? NO_WORKER : worker.pid();
@@ -55,7 +58,7 @@ public final class SocketAdminAccessStatus {
             fault = exceeded.fault();
             return;
         }
-        if (!met
+        if (!everAnswered
                 && (why instanceof SocketTimeoutException || why instanceof UnreadableReplyException)
                 && socket.leadsToMaster()) {
             fault = new SocketMisconfiguration(
@@ -65,7 +68,7 @@ public final class SocketAdminAccessStatus {
             return;
         }
         // systemd removes the RuntimeDirectory of a HAProxy that has ended.
-        boolean ended = met
+        boolean ended = everAnswered
                 && socket.file().filter(SocketFileDiagnostics::lacksDirectory).isPresent();
         fault = !ended && why instanceof SocketMisconfiguration.Found found ? found.fault() : null;
     }
@@ -73,7 +76,7 @@ public final class SocketAdminAccessStatus {
     /** Returns the line for a failure that {@link #failed} has taken. */
     public String explain(IOException failure) {
         return fault().filter(found -> found.type() == SocketMisconfiguration.Type.OF_MASTER)
-                .map(found -> found.why() + ". " + found.next())
+                .map(found -> found.why() + ". " + found.remedy())
                 .orElse(String.valueOf(failure.getMessage()));
     }
 
@@ -92,7 +95,7 @@ public final class SocketAdminAccessStatus {
     }
 
     public static Cause cause(SocketMisconfiguration fault, Instant now) {
-        return Cause.ofConfiguration(CauseKind.SOCKET, "", title(fault), fault.why(), fault.next(), now);
+        return Cause.ofConfiguration(CauseKind.SOCKET, "", title(fault), fault.why(), fault.remedy(), now);
     }
 
     private static String title(SocketMisconfiguration fault) {

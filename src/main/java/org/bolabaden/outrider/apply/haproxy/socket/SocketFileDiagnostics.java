@@ -72,16 +72,16 @@ public record SocketFileDiagnostics(SocketKind kind, Path path) {
     private SocketMisconfiguration closed() throws IOException {
         int group = number(path, "gid");
         int own = number(SELF, "gid");
-        String next = kind.instruction(path.toString(), "mode 660 gid " + (group == ROOT ? own : group), true);
+        String remedy = kind.instruction(path.toString(), "mode 660 gid " + (group == ROOT ? own : group), true);
         if (group != ROOT && group != own) {
             String join = "Add Outrider's user to the group " + group
                     + (isInImage()
                             ? " (in Compose: 'group_add: [\"" + group + "\"]')"
                             : " ('sudo usermod -aG " + group + " USER')")
                     + ", and restart Outrider.";
-            next = (number(path, "mode") & GROUP_WRITES) == 0 ? next + " " + join : join;
+            remedy = (number(path, "mode") & GROUP_WRITES) == 0 ? remedy + " " + join : join;
         }
-        return new SocketMisconfiguration(SocketMisconfiguration.Type.CLOSED, denied("write to", path), next);
+        return new SocketMisconfiguration(SocketMisconfiguration.Type.CLOSED, denied("write to", path), remedy);
     }
 
     private SocketMisconfiguration closedDirectory() throws IOException {

@@ -3,13 +3,13 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 import java.io.IOException;
 
 /**
- * An error in the set-up of HAProxy or of its socket. It keeps Outrider from managing HAProxy, and does not tell whether
- * HAProxy serves.
+ * An error in the set-up of HAProxy or of its socket. It keeps Outrider from managing HAProxy, and does not tell
+ * whether HAProxy serves.
  *
  * @param why what was found
- * @param next the remedy, with the line to write
+ * @param remedy the remedy, with the line to write
  */
-public record SocketMisconfiguration(Type type, String why, String next) {
+public record SocketMisconfiguration(Type type, String why, String remedy) {
     public enum Type {
         MISSING,
         CLOSED,
@@ -25,7 +25,7 @@ public record SocketMisconfiguration(Type type, String why, String next) {
         private final transient SocketMisconfiguration fault;
 
         Found(String socket, SocketMisconfiguration fault, IOException cause) {
-            super(socket + ": " + fault.why() + ". " + fault.next(), cause);
+            super(socket + ": " + fault.why() + ". " + fault.remedy(), cause);
             this.fault = fault;
         }
 

@@ -19,7 +19,7 @@ final class SocketQueue {
     // Several parts of the process have their own client of one socket.
     private static final Map<List<Object>, SocketQueue> ALL = new ConcurrentHashMap<>();
     // A probe can be lost too.
-    private static final Duration BETWEEN_KNOCKS = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_PROBES = Duration.ofSeconds(10);
     // An overtaken response that pauses this long is no longer under way.
     private static final Duration PAUSE = Duration.ofMillis(100);
     // The master takes ten connections, and 3.0 keeps each one open that asks for a worker that has ended.
@@ -27,8 +27,8 @@ final class SocketQueue {
 
     private final Lock longTable = new ReentrantLock(true);
     private final List<LateResponse> late = new ArrayList<>();
-    private final List<LateResponse> knocks = new ArrayList<>();
-    private boolean knocking;
+    private final List<LateResponse> probes = new ArrayList<>();
+    private boolean probing;
 
     enum Turn {
         GO,
@@ -45,9 +45,9 @@ final class SocketQueue {
         return longTable;
     }
 
-    /** Tells a caller what to do. One that is told to probe calls {@link #knocked} afterwards. */
+    /** Tells a caller what to do. One that is told to probe calls {@link #probed} afterwards. */
     synchronized Turn turn(boolean isLong) {
-        if (knocks.removeIf(LateResponse::hasEnded)) {
+        if (probes.removeIf(LateResponse::hasEnded)) {
             late.forEach(LateResponse::overtake);
         }
         late.removeIf(LateResponse::hasEnded);
@@ -56,21 +56,21 @@ final class SocketQueue {
                     .filter(response -> response.isSilentFor(PAUSE))
                     .toList();
             lost.subList(0, Math.max(0, lost.size() - MAX_LOST)).forEach(LateResponse::giveUp);
-            knocks.forEach(LateResponse::overtake);
+            probes.forEach(LateResponse::overtake);
             return isLong && lost.size() < late.size() ? Turn.WAIT : Turn.GO;
         }
-        if (knocking || !knocks.stream().allMatch(knock -> knock.isSilentFor(BETWEEN_KNOCKS))) {
+        if (probing || !probes.stream().allMatch(probe -> probe.isSilentFor(BETWEEN_PROBES))) {
             return Turn.WAIT;
         }
         // The response to a probe is one piece, so a hang-up on it does no harm.
-        knocks.forEach(LateResponse::giveUp);
-        knocks.clear();
-        knocking = true;
+        probes.forEach(LateResponse::giveUp);
+        probes.clear();
+        probing = true;
         return Turn.KNOCK;
     }
 
-    synchronized void knocked(boolean answered) {
-        knocking = false;
+    synchronized void probed(boolean answered) {
+        probing = false;
         if (answered) {
             late.forEach(LateResponse::overtake);
         }
@@ -80,7 +80,7 @@ final class SocketQueue {
         late.add(response);
     }
 
-    synchronized void addKnock(LateResponse response) {
-        knocks.add(response);
+    synchronized void addProbe(LateResponse response) {
+        probes.add(response);
     }
 }

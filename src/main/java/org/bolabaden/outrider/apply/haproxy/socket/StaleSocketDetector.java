@@ -22,7 +22,7 @@ public record StaleSocketDetector(String address, RuntimeSocket.SocketExchange r
     }
 
     @Override
-    public String say(String line) throws IOException {
+    public String request(String line) throws IOException {
         return String.join("\n", lines(line));
     }
 

@@ -72,7 +72,7 @@ public final class StateTableReader {
             read = atOnce
                     ? Optional.of(socket.tables(StateTableSizes.INFO, StateTableSizes.STATE, STATS))
                     : inPieces(sizes, sizes.bytes().keySet(), List.of(STATS));
-        } catch (Conversation.Oversized oversized) {
+        } catch (SocketRequest.Oversized oversized) {
             if (!limited) {
                 throw oversized;
             }
@@ -136,7 +136,7 @@ public final class StateTableReader {
         List<List<String>> responses;
         try {
             responses = socket.tables(StateTableSizes.INFO, STATS, "show backend");
-        } catch (Conversation.Oversized oversized) {
+        } catch (SocketRequest.Oversized oversized) {
             List<String> lines = oversized.beginning();
             int infoEnd = Math.max(0, lines.indexOf(""));
             requireWithinLimit(worker(List.of(lines.subList(0, infoEnd))), lines.subList(infoEnd, lines.size()), false);

@@ -100,15 +100,15 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
     List<Line> lines(Collection<String> backends) {
         List<Line> lines = new ArrayList<>();
         List<String> requests = new ArrayList<>(List.of(INFO));
-        long answered = 0;
+        long responseBytes = 0;
         int length = 0;
         for (String backend : backends) {
             int table = HEADER + bytes.getOrDefault(backend, BUFFER);
-            boolean mayWait = table > QUARTER_BUFFER && answered + table > BUFFER;
-            if (answered > 0 && (mayWait || length > MAX_LINE)) {
-                lines.add(new Line(requests, answered > BUFFER));
+            boolean mayWait = table > QUARTER_BUFFER && responseBytes + table > BUFFER;
+            if (responseBytes > 0 && (mayWait || length > MAX_LINE)) {
+                lines.add(new Line(requests, responseBytes > BUFFER));
                 requests = new ArrayList<>(List.of(INFO));
-                answered = 0;
+                responseBytes = 0;
                 length = 0;
             }
             // Earlier versions have neither the command nor the bug.
@@ -116,10 +116,10 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
                 requests.add("wait 1ms");
             }
             requests.add(STATE + " " + ServerRef.requireName(backend));
-            answered += table;
+            responseBytes += table;
             length += requests.getLast().length() + 1;
         }
-        lines.add(new Line(requests, answered > BUFFER));
+        lines.add(new Line(requests, responseBytes > BUFFER));
         return lines;
     }
 }

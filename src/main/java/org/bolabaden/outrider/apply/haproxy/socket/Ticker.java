@@ -17,7 +17,7 @@ public interface Ticker {
         }
 
         @Override
-        public void rest(long nanos) {
+        public void sleep(long nanos) {
             LockSupport.parkNanos(nanos);
         }
 
@@ -31,7 +31,7 @@ public interface Ticker {
     long nanos();
 
     /** Waits for the given nanoseconds, or less if the thread is woken. */
-    void rest(long nanos);
+    void sleep(long nanos);
 
     /**
      * Returns the nanoseconds to wait before periodic work. The real clock shortens the period slightly, so that

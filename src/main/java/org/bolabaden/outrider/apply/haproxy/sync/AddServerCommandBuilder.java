@@ -35,19 +35,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a server that is added at run time the options of its neighbours, using {@link NewServerOptionsResolver}. If
- * the options are uncertain, the server is not added, and the operator is told what to write. Confined to the reconcile loop's
- * thread.
+ * the options are uncertain, the server is not added, and the operator is told what to write. Confined to the reconcile
+ * loop's thread.
  */
 final class AddServerCommandBuilder {
-    private final HaproxyConfigLocator configuration;
+    private final HaproxyConfigLocator locator;
     private final EventSink events;
     private final Map<ServerRef, Long> missing = new HashMap<>();
     private final FaultTracker<ServerRef> reported = new FaultTracker<>();
     private @Nullable Configured configured;
     private @Nullable Pass latest;
 
-    AddServerCommandBuilder(HaproxyConfigLocator configuration, EventSink events) {
-        this.configuration = configuration;
+    AddServerCommandBuilder(HaproxyConfigLocator locator, EventSink events) {
+        this.locator = locator;
         this.events = events;
     }
 
@@ -90,7 +90,7 @@ final class AddServerCommandBuilder {
         }
         Configured known = configured;
         if (known == null) {
-            HaproxyConfigLocator.Found found = configuration.read(actual.worker());
+            HaproxyConfigLocator.Found found = locator.read(actual.worker());
             known = new Configured(found, BackendServerLines.byBackend(found.text()));
             configured = known;
         }
@@ -103,7 +103,9 @@ final class AddServerCommandBuilder {
                 left.add(add.server());
                 continue;
             }
-            switch (known.found().ours() ? unlessByReload(pass.reach(add), actual.worker()) : pass.reach(add)) {
+            switch (known.found().ours()
+                    ? unlessByReload(pass.connectionOptions(add), actual.worker())
+                    : pass.connectionOptions(add)) {
                 case ServerConnectionOptions.LikeNeighbours like ->
                     reached.put(
                             add.server(),
@@ -112,7 +114,7 @@ final class AddServerCommandBuilder {
                     left.add(add.server());
                     boolean lasting = missing.computeIfAbsent(add.server(), first -> plan.sequence()) <= delivered;
                     if (lasting && reported.begins(add.server())) {
-                        tell(add, unknown, pass.backend(add));
+                        report(add, unknown, pass.backend(add));
                     }
                 }
             }
@@ -124,11 +126,12 @@ final class AddServerCommandBuilder {
      * Keeps a server with a cookie from being added at run time on HAProxy 2, which would refuse it. The reload with
      * the output adds it instead.
      */
-    private static ServerConnectionOptions unlessByReload(ServerConnectionOptions reach, WorkerInfo worker) {
-        return reach.options().has("cookie") && worker.version().startsWith("2.")
+    private static ServerConnectionOptions unlessByReload(
+            ServerConnectionOptions connectionOptions, WorkerInfo worker) {
+        return connectionOptions.options().has("cookie") && worker.version().startsWith("2.")
                 ? new ServerConnectionOptions.Unknown(
-                        "HAProxy 2 needs a reload to add a server with a cookie", reach.options())
-                : reach;
+                        "HAProxy 2 needs a reload to add a server with a cookie", connectionOptions.options())
+                : connectionOptions;
     }
 
     /**
@@ -188,7 +191,7 @@ final class AddServerCommandBuilder {
         return all;
     }
 
-    private void tell(AddServer add, ServerConnectionOptions.Unknown unknown, Optional<Backend> backend) {
+    private void report(AddServer add, ServerConnectionOptions.Unknown unknown, Optional<Backend> backend) {
         Event event = Event.warn("server_not_added")
                 .reason("not added to HAProxy at run time, since its connection options are uncertain: "
                         + unknown.why() + "; write '"
@@ -201,7 +204,7 @@ final class AddServerCommandBuilder {
     private static final class Pass {
         private final Configured configured;
         private final Map<String, Map<String, Backend>> registered = new HashMap<>();
-        private final Set<ServerRef> standby = new HashSet<>();
+        private final Set<ServerRef> fallbacks = new HashSet<>();
 
         Pass(Configured configured, Plan plan, ServiceToHaproxyMapping mapping) {
             this.configured = configured;
@@ -217,7 +220,7 @@ final class AddServerCommandBuilder {
                             .map(server ->
                                     mapping.servers().get(server.backend().id()))
                             .filter(Objects::nonNull)
-                            .forEach(standby::add);
+                            .forEach(fallbacks::add);
                 }
             }
         }
@@ -237,7 +240,7 @@ final class AddServerCommandBuilder {
 
         /** Returns true if the server is a fallback in a backend that lacks a new server; it then goes on serving. */
         boolean standsInFor(ServerRef server, Set<ServerRef> left) {
-            return standby.contains(server)
+            return fallbacks.contains(server)
                     && left.stream().anyMatch(missing -> missing.backend().equals(server.backend()));
         }
 
@@ -245,7 +248,7 @@ final class AddServerCommandBuilder {
             return Optional.ofNullable(registered(add).get(add.server().server()));
         }
 
-        ServerConnectionOptions reach(AddServer add) {
+        ServerConnectionOptions connectionOptions(AddServer add) {
             BackendServerLines servers = configured.servers().get(add.server().backend());
             Backend backend = registered(add).get(add.server().server());
             if (servers == null || backend == null) {
@@ -254,13 +257,13 @@ final class AddServerCommandBuilder {
                                 + " it is)",
                         ServerOptions.PLAIN);
             }
-            ServerConnectionOptions reach = new NewServerOptionsResolver(
+            ServerConnectionOptions connectionOptions = new NewServerOptionsResolver(
                             servers, configured.found().ours(), registered(add), backend, add.host())
-                    .reach();
+                    .resolve();
             return configured.found().changed() && !servers.has(add.server().server())
                     ? new ServerConnectionOptions.Unknown(
-                            "haproxy.cfg was changed after HAProxy read it", reach.options())
-                    : reach;
+                            "haproxy.cfg was changed after HAProxy read it", connectionOptions.options())
+                    : connectionOptions;
         }
     }
 }

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one exchange with HAProxy serve both the {@code PassiveChecks} and the reconcile loop's periodic pass. The reconcile loop
- * leaves an order at the end of an iteration, and withdraws it at the start of the next. So it never gets a reading that
- * began before its own last command.
+ * Lets one exchange with HAProxy serve both the {@code PassiveChecks} and the reconcile loop's periodic pass. The
+ * reconcile loop leaves an order at the end of an iteration, and withdraws it at the start of the next. So it never
+ * gets a reading that began before its own last command.
  */
 public final class CombinedPoll {
     /** Up to this many servers, one request for all is cheaper than two. */
@@ -27,18 +27,18 @@ public final class CombinedPoll {
      * @param askedAt dates the counters, which would seem to run backwards if they were dated after another thread's
      *     later reading
      */
-    public record Answers(List<List<String>> tables, long askedAt) {}
+    public record Responses(List<List<String>> tables, long askedAt) {}
 
     /** The reconcile loop's request for a full reading. */
     public final class Order {
         private final long dueAt;
-        private volatile Optional<Answers> responses = Optional.empty();
+        private volatile Optional<Responses> responses = Optional.empty();
 
         private Order(long dueAt) {
             this.dueAt = dueAt;
         }
 
-        public void deliver(Answers read) {
+        public void deliver(Responses read) {
             responses = Optional.of(read);
             wakeApplier.run();
         }
@@ -54,7 +54,7 @@ public final class CombinedPoll {
     }
 
     /** Withdraws the order, and returns its responses if they have come. */
-    public Optional<Answers> collect() {
+    public Optional<Responses> collect() {
         return Optional.ofNullable(open.getAndSet(null)).flatMap(order -> order.responses);
     }
 }

@@ -94,16 +94,16 @@ final class CommandSender {
         Set<ServerRef> absent = new HashSet<>();
         List<RuntimeApiCommand> additions =
                 todo.stream().filter(command -> command instanceof AddServer).toList();
-        refused += judge(additions, socket.send(additions), absent, last);
+        refused += takeReplies(additions, socket.send(additions), absent, last);
         List<RuntimeApiCommand> present = todo.stream()
                 .filter(command -> !(command instanceof AddServer) && !absent.contains(command.server()))
                 .toList();
         List<RuntimeApiCommand> rest = this.additions.sparing(absent, present);
-        refused += judge(rest, socket.send(rest), absent, last);
+        refused += takeReplies(rest, socket.send(rest), absent, last);
         listener.commands(additions.size() + rest.size() - refused, refused);
     }
 
-    private int judge(
+    private int takeReplies(
             List<RuntimeApiCommand> commands, List<RuntimeReply> replies, Set<ServerRef> absent, ActualState last)
             throws UnreadableReplyException {
         int refused = 0;

@@ -37,7 +37,7 @@ public final class ConfigMismatchWarnings {
 
     private final ReconcileSnapshot snapshot;
     private final Set<String> managed;
-    private final Map<String, List<ServerState>> members;
+    private final Map<String, List<ServerState>> serversByBackend;
     // The servers of the backends that no service has, by address and port.
     private final Map<String, ServerRef> elsewhere = new HashMap<>();
 
@@ -45,13 +45,13 @@ public final class ConfigMismatchWarnings {
 
     private ConfigMismatchWarnings(ReconcileSnapshot snapshot) {
         this.snapshot = snapshot;
-        this.members = snapshot.actual().byBackend();
+        this.serversByBackend = snapshot.actual().byBackend();
         this.managed = new HashSet<>(snapshot.mapping().backends().values());
         snapshot.actual().servers().forEach((ref, server) -> {
             if (!managed.contains(ref.backend())
                     && !AuxiliaryBackendNames.isOne(ref.backend())
                     && server.address().isPresent()) {
-                elsewhere.putIfAbsent(place(server), ref);
+                elsewhere.putIfAbsent(address(server), ref);
             }
         });
     }
@@ -120,9 +120,10 @@ public final class ConfigMismatchWarnings {
     /** A followed server cannot differ. It is named only for what would go wrong without Outrider. */
     private Stream<Optional<Difference>> ofServer(Pool pool, Server server, ServerState now, boolean followed) {
         return followed
-                ? Stream.of(weakCheck(pool, now).filter(_ -> pool.exclusive() || !server.ready()), lastingDrain(now))
+                ? Stream.of(
+                        weakCheck(pool, now).filter(_ -> pool.singlePrimary() || !server.ready()), lastingDrain(now))
                 : Stream.of(
-                        otherPlace(server, now),
+                        otherAddress(server, now),
                         otherWeight(pool, server, now),
                         weakCheck(pool, now),
                         lastingDrain(now),
@@ -154,8 +155,8 @@ public final class ConfigMismatchWarnings {
         ProxyStats row = snapshot.actual().backendStats().get(backend);
         if (row == null
                 || row.algorithm().isEmpty()
-                || pool.exclusive()
-                || members.getOrDefault(backend, List.of()).size() < 2) {
+                || pool.singlePrimary()
+                || serversByBackend.getOrDefault(backend, List.of()).size() < 2) {
             return Optional.empty();
         }
         String desired = service.balance().key();
@@ -184,23 +185,23 @@ public final class ConfigMismatchWarnings {
     }
 
     private static String line(ServerState server, String options) {
-        String address = server.fqdn().map(host -> host + ":" + server.port()).orElseGet(() -> place(server));
+        String address = server.fqdn().map(host -> host + ":" + server.port()).orElseGet(() -> address(server));
         return "'server " + server.ref().server() + " " + address + " " + options + "'";
     }
 
     private List<Difference> unlisted(Pool pool, String backend) {
         Set<ServerRef> listed = new HashSet<>(pool.surplus());
         pool.servers().forEach(server -> listed.add(server.ref()));
-        return members.getOrDefault(backend, List.of()).stream()
+        return serversByBackend.getOrDefault(backend, List.of()).stream()
                 .filter(server -> !listed.contains(server.ref()) && !server.inMaintenance())
                 .map(server -> new Difference(
-                        server.ref() + " (" + place(server) + ") is not in services.yaml, but can receive traffic"
+                        server.ref() + " (" + address(server) + ") is not in services.yaml, but can receive traffic"
                                 + (snapshot.actual().backup(server.ref()) ? " as a backup." : "."),
                         "List a server in services.yaml if Outrider is to check and drain it."))
                 .toList();
     }
 
-    private static Optional<Difference> otherPlace(Server server, ServerState now) {
+    private static Optional<Difference> otherAddress(Server server, ServerState now) {
         // Port 0 stands for the port that the client asked for. A name may have several addresses.
         boolean differs = (now.port() != 0 && now.port() != server.port())
                 || (now.fqdn().isEmpty()
@@ -208,13 +209,13 @@ public final class ConfigMismatchWarnings {
                         && !server.address().equals(now.address()));
         return when(
                 differs,
-                () -> now.ref() + " sends clients to " + place(now) + ", but Outrider checks "
+                () -> now.ref() + " sends clients to " + address(now) + ", but Outrider checks "
                         + server.backend().endpoint() + ".",
                 "Write the same address and port into haproxy.cfg and services.yaml.");
     }
 
     private static Optional<Difference> otherWeight(Pool pool, Server server, ServerState now) {
-        boolean desired = server.ready() && !now.agentConfigured() && (!pool.exclusive() || now.weight() == 0);
+        boolean desired = server.ready() && !now.agentConfigured() && (!pool.singlePrimary() || now.weight() == 0);
         return when(
                 desired
                         && now.weight() == now.initialWeight()
@@ -238,13 +239,13 @@ public final class ConfigMismatchWarnings {
             return Optional.of(new Difference(
                     now.ref() + " has no check in HAProxy, so " + effect + ". It needs " + line(now, "check") + ".",
                     "Add 'check' to each server's line."
-                            + (pool.exclusive()
+                            + (pool.singlePrimary()
                                     ? " Make the check query the replication role (docs/own-proxies.md), or a replica"
                                             + " can get writes while Outrider is stopped."
                                     : "")));
         }
         return when(
-                pool.exclusive()
+                pool.singlePrimary()
                         && now.checkedWhereItServes()
                         && HealthCheckTypeDetector.result(row).equals("L4OK"),
                 () -> "HAProxy's health check is only a TCP connect to " + now.ref()
@@ -253,9 +254,9 @@ public final class ConfigMismatchWarnings {
     }
 
     private Optional<Difference> copy(ServerState now) {
-        return Optional.ofNullable(elsewhere.get(place(now)))
+        return Optional.ofNullable(elsewhere.get(address(now)))
                 .map(copy -> new Difference(
-                        copy + " leads to " + place(now) + " too, and Outrider's checks and drains do not apply to"
+                        copy + " leads to " + address(now) + " too, and Outrider's checks and drains do not apply to"
                                 + " that server.",
                         "To manage that server too, add a service named after its HAProxy backend to services.yaml."));
     }
@@ -264,7 +265,7 @@ public final class ConfigMismatchWarnings {
         return differs ? Optional.of(new Difference(found.get(), remedy)) : Optional.empty();
     }
 
-    private static String place(ServerState server) {
+    private static String address(ServerState server) {
         return server.address()
                 .map(InetAddress::getHostAddress)
                 .map(host -> (host.contains(":") ? "[" + host + "]" : host) + ":" + server.port())

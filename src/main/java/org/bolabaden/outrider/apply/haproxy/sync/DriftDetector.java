@@ -47,12 +47,12 @@ final class DriftDetector {
                 .filter(command -> command.setting()
                         && !rejected.known(command)
                         && !follows(command, before.get(command.server()), now.get(command.server())))
-                .filter(command -> !removed.isDrained(command.server()) && !answersACheck(command, state))
+                .filter(command -> !removed.isDrained(command.server()) && !followsACheck(command, state))
                 .toList();
     }
 
     /** Returns true if the command follows from a result of HAProxy's own check, which is no change by hand. */
-    private boolean answersACheck(RuntimeApiCommand command, ActualState state) {
+    private boolean followsACheck(RuntimeApiCommand command, ActualState state) {
         return holds.cannotHold(command.server())
                 || (command instanceof RuntimeApiCommand.HealthDown
                         && state.server(command.server())

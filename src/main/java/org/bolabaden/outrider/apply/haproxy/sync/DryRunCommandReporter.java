@@ -21,7 +21,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
- * Says what an observing Outrider would have sent to HAProxy. The reconcile loop's thread tells it, and any thread may ask.
+ * Says what an observing Outrider would have sent to HAProxy. The reconcile loop's thread tells it, and any thread may
+ * ask.
  */
 public final class DryRunCommandReporter {
 
@@ -78,13 +79,13 @@ public final class DryRunCommandReporter {
                 .map(server -> " (" + PlanEvidence.of(server) + ")")
                 .findFirst()
                 .orElse("");
-        String line = "Outrider would have " + words(command) + why;
+        String line = "Outrider would have " + describe(command) + why;
         events.emit(command.server()
                 .in(Event.info("haproxy_change_withheld"), backend)
                 .reason(line));
     }
 
-    private String words(RuntimeApiCommand command) {
+    private String describe(RuntimeApiCommand command) {
         return switch (command) {
             case RuntimeApiCommand.HealthDown _ ->
                 isEjection(command.server()) ? "ejected " + command.server() : "taken " + command.server() + " out";

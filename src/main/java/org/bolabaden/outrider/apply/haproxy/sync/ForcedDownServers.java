@@ -57,7 +57,7 @@ final class ForcedDownServers {
     void follow(
             DesiredState desired,
             ActualState actual,
-            OutriderOverrideTracker changes,
+            OutriderOverrideTracker tracker,
             HealthCheckTypeDetector checks,
             Predicate<ServerRef> setUp,
             long now) {
@@ -71,13 +71,13 @@ final class ForcedDownServers {
             if (pool.handWritten()) {
                 pool.servers()
                         .forEach(server -> actual.server(server.ref()).ifPresent(state -> {
-                            if (!pool.exclusive()
+                            if (!pool.singlePrimary()
                                     && (setUp.test(state.ref()) || failsHaproxysCheck(server, state, actual, checks))) {
                                 // An operator has ended the hold, or a further one would only make the count of its
                                 // rise begin later.
-                                changes.setDown(state.ref(), false);
+                                tracker.setDown(state.ref(), false);
                             }
-                            follow(server, state, pool.exclusive(), changes);
+                            follow(server, state, pool.singlePrimary(), tracker);
                         }));
             }
         }
@@ -92,9 +92,9 @@ final class ForcedDownServers {
     }
 
     private void follow(
-            DesiredState.Server server, ServerState now, boolean exclusive, OutriderOverrideTracker changes) {
+            DesiredState.Server server, ServerState now, boolean singlePrimary, OutriderOverrideTracker tracker) {
         ServerRef ref = server.ref();
-        OutriderServerOverride change = changes.of(ref);
+        OutriderServerOverride change = tracker.of(ref);
         boolean out = server.admin() == Admin.MAINT;
         if (server.ready()
                 && change.down()
@@ -102,27 +102,28 @@ final class ForcedDownServers {
                 && now.operational() == 0
                 && !now.checkEnabled()) {
             // No check will end this hold when the operator's drain ends, so it stays on record.
-            changes.setDown(ref, !exclusive);
+            tracker.setDown(ref, !singlePrimary);
         } else if (server.ready()) {
             // A dead last server is left to HAProxy's check. In an output, ours may still bring it back.
-            changes.setDown(
-                    ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
-        } else if (out && exclusive && change.admin() == Admin.DRAIN) {
+            tracker.setDown(
+                    ref,
+                    !singlePrimary && tracker.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
+        } else if (out && singlePrimary && change.admin() == Admin.DRAIN) {
             handBack.add(new RuntimeApiCommand.SetState(ref, Admin.READY));
         } else if (server.options().leftToHaproxy() && now.checkEnabled()) {
-            changes.setDown(ref, false);
+            tracker.setDown(ref, false);
         } else if (change.down()) {
             if (out && (now.checkEnabled() || now.agentEnabled())) {
                 renewal.add(new RuntimeApiCommand.HealthDown(ref));
             }
-            if (exclusive) {
+            if (singlePrimary) {
                 besidePrimary.add(ref);
             }
         }
-        if (changes.isRendered(ref)) {
+        if (tracker.isRendered(ref)) {
             return;
         }
-        if (changes.of(ref).down() && !now.checkEnabled()) {
+        if (tracker.of(ref).down() && !now.checkEnabled()) {
             handBack.add(new RuntimeApiCommand.HealthUp(ref));
         }
         if (change.weight().equals(Optional.of(0)) && now.weight() == 0) {
@@ -182,12 +183,12 @@ final class ForcedDownServers {
      * primary is left out, because a failover must not wait.
      */
     static List<RuntimeApiCommand> handBackOf(
-            List<RuntimeApiCommand> todo, DesiredState desired, ActualState actual, OutriderOverrideTracker changes) {
+            List<RuntimeApiCommand> todo, DesiredState desired, ActualState actual, OutriderOverrideTracker tracker) {
         Set<ServerRef> users = desired.pools().stream()
-                .filter(pool -> pool.handWritten() && !pool.exclusive())
+                .filter(pool -> pool.handWritten() && !pool.singlePrimary())
                 .flatMap(pool -> pool.servers().stream())
                 .map(DesiredState.Server::ref)
-                .filter(ref -> !changes.isRendered(ref))
+                .filter(ref -> !tracker.isRendered(ref))
                 .collect(Collectors.toSet());
         return todo.stream()
                 .filter(command -> users.contains(command.server()))

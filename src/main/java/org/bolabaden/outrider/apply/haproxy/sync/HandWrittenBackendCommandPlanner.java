@@ -23,13 +23,13 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * {@link ServersEjectedByOutrider}. A new primary is marked up once, so that a failover does not wait for that check.
  * Maintenance, and drains that Outrider did not set, belong to the operator and stay until the operator ends them.
  *
- * @param exclusive whether the backend has a single primary
+ * @param singlePrimary whether the backend has a single primary
  */
-record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boolean exclusive) {
+record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boolean singlePrimary) {
     /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
     void ready(Server server, ServerState now, List<RuntimeApiCommand> in) {
         if (now.admin() != Admin.READY) {
-            if (constraints.touched().mayMakeReady(now) || waitsForPromotion(now)) {
+            if (constraints.tracker().mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
             }
             return;
@@ -37,10 +37,10 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         if ((now.markedDown() && !keepsOperatorsMark(server)) || (now.operational() == 0 && isHeld(now))) {
             resumeChecks(now, in);
             // The rise in a template is only the net beneath Outrider's checks.
-            boolean passed = constraints.touched().isRendered(now.ref())
+            boolean passed = constraints.tracker().isRendered(now.ref())
                     && constraints.onlyConnects().test(now)
                     && !server.is(Order.SERVE_AS_IF_UP);
-            if (exclusive || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
+            if (singlePrimary || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
                 in.add(new HealthUp(now.ref()));
                 return;
             }
@@ -54,16 +54,16 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
      * Returns true if the file disables a possible primary, so that a reload gives it no writes before it is proven.
      */
     private boolean waitsForPromotion(ServerState now) {
-        return exclusive && now.disabledInFile();
+        return singlePrimary && now.disabledInFile();
     }
 
     /** A mark that Outrider has no record of is the operator's, unless an earlier release may have left it. */
     private boolean keepsOperatorsMark(Server server) {
-        return !exclusive && (server.followed() || !constraints.touched().mayHaveMarked(server.ref()));
+        return !singlePrimary && (server.followed() || !constraints.tracker().mayHaveMarked(server.ref()));
     }
 
     private boolean isHeld(ServerState now) {
-        return constraints.touched().of(now.ref()).down();
+        return constraints.tracker().of(now.ref()).down();
     }
 
     /** Resumes the checks that an earlier release paused when it marked the server down. */
@@ -82,7 +82,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
 
     private void end(ServerState now, List<RuntimeApiCommand> in) {
         if (now.admin() == Admin.MAINT
-                && !exclusive
+                && !singlePrimary
                 && now.checkEnabled()
                 && !constraints.onlyConnects().test(now)) {
             comeIn(now.ref(), in);
@@ -127,13 +127,15 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
     }
 
     private boolean needsDrain(ServerState now) {
-        return exclusive && now.operational() != 0 && constraints.cannotHold().test(now.ref());
+        return singlePrimary
+                && now.operational() != 0
+                && constraints.cannotHold().test(now.ref());
     }
 
     /** Returns true if a drain or maintenance of ours blocks a server that HAProxy alone could use. */
     private boolean wouldOutlastUs(ServerState now) {
-        boolean added = !exclusive && constraints.touched().userFiles().isOutriders(now.ref());
-        return constraints.touched().of(now.ref()).admin() == now.admin()
+        boolean added = !singlePrimary && constraints.tracker().userFiles().isOutriders(now.ref());
+        return constraints.tracker().of(now.ref()).admin() == now.admin()
                 && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
     }
 
@@ -146,7 +148,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
     }
 
     private void hold(Server server, ServerState now, List<RuntimeApiCommand> out) {
-        boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, constraints.onlyConnects());
+        boolean leftToHaproxy = !singlePrimary && returnsByHaproxy(server, now, constraints.onlyConnects());
         // Repeating the operator's mark would make it ours, and the server's recovery would end it.
         boolean operators = now.markedDown() && keepsOperatorsMark(server);
         if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy || operators)) {

@@ -2,7 +2,9 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 
-/** Says when HAProxy is next asked for its worker, and when it is read in full. Confined to the reconcile loop's thread. */
+/**
+ * Says when HAProxy is next asked for its worker, and when it is read in full. Confined to the reconcile loop's thread.
+ */
 final class HaproxyPollSchedule {
     private static final long MILLI = 1_000_000;
     private static final long PID_CHECK = 250 * MILLI;

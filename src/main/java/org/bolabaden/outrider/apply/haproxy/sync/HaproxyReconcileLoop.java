@@ -33,25 +33,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HaproxyReconcileLoop implements Stage {
     private static final long NO_WORKER = 0;
-    // The thread counts as stuck if one iteration takes longer. An iteration can have dozens of exchanges with HAProxy, each of
+    // The thread counts as stuck if one iteration takes longer. An iteration can have dozens of exchanges with HAProxy,
+    // each of
     // up to a second.
-    private static final Duration MAX_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(2);
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
 
     private final EventSink events;
     private final Ticker ticker;
     private final ReconcileMetricsListener listener;
-    private final FirstMeeting meeting;
+    private final FirstContactListener firstContact;
     private final PrimaryFailoverListener primaryListener;
-    private final HaproxyReconciler stateSync;
+    private final HaproxyReconciler reconciler;
     private final SocketAdminAccessStatus access;
     private final TrackedFault unreachable;
     private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
-    private final HaproxyWorkerPidTracker workerWatch = new HaproxyWorkerPidTracker(this::wake);
-    private final CombinedPoll sharedReading = new CombinedPoll(this::wake);
+    private final HaproxyWorkerPidTracker pidTracker = new HaproxyWorkerPidTracker(this::wake);
+    private final CombinedPoll combinedPoll = new CombinedPoll(this::wake);
     private final AtomicReference<@Nullable PendingDesiredState> waiting = new AtomicReference<>();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean readRequested = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
     private volatile long awaited = NO_WORKER;
     private volatile @Nullable AppliedDesiredStateVersion proof;
@@ -63,10 +64,10 @@ public final class HaproxyReconcileLoop implements Stage {
 
     // Only the reconcile loop's thread uses the fields from here on.
     private final HaproxyPollSchedule schedule;
-    private final StartupTrafficGate startWait;
+    private final StartupTrafficGate startupGate;
     private @Nullable PendingDesiredState current;
-    private boolean met;
-    private boolean stoodBack;
+    private boolean contacted;
+    private boolean stoppedFollowing;
     private long outdated;
     private boolean tried;
     private boolean proven;
@@ -75,63 +76,62 @@ public final class HaproxyReconcileLoop implements Stage {
 
     /** Receives HAProxy's state once, when it first answers and before it gets any command. */
     @FunctionalInterface
-    public interface FirstMeeting {
+    public interface FirstContactListener {
         /**
          * Receives HAProxy's state from before Outrider sent it any command.
          *
          * @return the sequence of the last plan that may have been made without this state, and so is not applied; 0 if
          *     there is none
          */
-        long met(ActualState actual);
+        long onFirstContact(ActualState actual);
     }
 
     /**
      * Creates the reconcile loop; {@link #start()} begins the work.
      *
-     * @param configuration tells which options an added server needs
+     * @param locator tells which options an added server needs
      * @param primaryListener is told of changes in the pools in which only one server may have sessions
      */
     public HaproxyReconcileLoop(
             RuntimeSocket socket,
-            HaproxyConfigLocator configuration,
+            HaproxyConfigLocator locator,
             ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
-            FirstMeeting meeting,
+            FirstContactListener firstContact,
             PrimaryFailoverListener primaryListener,
             Ticker ticker) {
         this.ticker = ticker;
         this.schedule = new HaproxyPollSchedule(ticker);
-        this.startWait = new StartupTrafficGate(socket);
+        this.startupGate = new StartupTrafficGate(socket);
         this.events = events;
         this.listener = listener;
-        this.meeting = meeting;
+        this.firstContact = firstContact;
         this.primaryListener = primaryListener;
-        this.stateSync =
-                new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticker);
+        this.reconciler = new HaproxyReconciler(socket, locator, earlier, events, listener, primaryListener, ticker);
         this.access = new SocketAdminAccessStatus(socket);
         this.unreachable = new TrackedFault(events);
         this.worker = new PeriodicWorker(
                 "haproxy-applier",
-                MAX_TURN,
+                MAX_ITERATION,
                 Duration.ofNanos(HaproxyPollSchedule.FULL_PASS),
                 LAST_EXCHANGE,
                 () -> {
-                    turn();
-                    return Duration.ofNanos(asked() ? 0 : timeToNextRun());
+                    iterate();
+                    return Duration.ofNanos(hasWork() ? 0 : timeToNextRun());
                 },
                 // The loop goes on after an exception, since HAProxy would otherwise keep its state for good.
                 bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
     }
 
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
-    public Optional<ReconcileSnapshot> comparison() {
-        return reading.exists() ? stateSync.comparison() : Optional.empty();
+    public Optional<ReconcileSnapshot> snapshot() {
+        return reading.exists() ? reconciler.snapshot() : Optional.empty();
     }
 
     /** Returns what each service's hand-written backend allows. The last result stays while HAProxy is silent. */
     public Map<ServiceName, AllowedActions> actions() {
-        return stateSync.comparison().map(ReconcileSnapshot::actions).orElse(Map.of());
+        return reconciler.snapshot().map(ReconcileSnapshot::actions).orElse(Map.of());
     }
 
     /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
@@ -163,12 +163,12 @@ public final class HaproxyReconcileLoop implements Stage {
         return reading;
     }
 
-    public HaproxyWorkerPidTracker workerWatch() {
-        return workerWatch;
+    public HaproxyWorkerPidTracker pidTracker() {
+        return pidTracker;
     }
 
-    public CombinedPoll sharedReading() {
-        return sharedReading;
+    public CombinedPoll combinedPoll() {
+        return combinedPoll;
     }
 
     public Optional<SocketMisconfiguration> socketFault() {
@@ -200,17 +200,17 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     /** Makes the reconcile loop read HAProxy at once, as is needed after a reload. Never blocks. */
-    public void look() {
-        lookFor(NO_WORKER);
+    public void readNow() {
+        readNowFor(NO_WORKER);
     }
 
     /**
-     * Makes the reconcile loop read HAProxy at once, unless a reading under way proves that this worker follows the plan.
-     * Never blocks.
+     * Makes the reconcile loop read HAProxy at once, unless a reading under way proves that this worker follows the
+     * plan. Never blocks.
      */
-    public void lookFor(long pid) {
+    public void readNowFor(long pid) {
         awaited = pid;
-        looking.set(true);
+        readRequested.set(true);
         wake();
     }
 
@@ -222,19 +222,19 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     /** Runs one iteration of the reconcile loop: the work that is due, or was requested since the last iteration. */
-    void turn() {
-        Optional<CombinedPoll.Answers> shared = sharedReading.collect();
+    void iterate() {
+        Optional<CombinedPoll.Responses> shared = combinedPoll.collect();
         try {
-            workerWatch.throwTimeout();
+            pidTracker.throwTimeout();
             step(ticker.nanos(), shared);
-            if (!stateSync.renewHolds()) {
+            if (!reconciler.renewHolds()) {
                 fullPass();
             }
             if (sharesReadings()) {
-                sharedReading.order(ticker.nanos() + schedule.nanosToFullPass());
+                combinedPoll.order(ticker.nanos() + schedule.nanosToFullPass());
             }
         } catch (FollowingLimit.Exceeded tooLarge) {
-            standBack(tooLarge);
+            stopFollowing(tooLarge);
         } catch (IOException gone) {
             lost(gone);
         }
@@ -244,15 +244,15 @@ public final class HaproxyReconcileLoop implements Stage {
      * Leaves a HAProxy that has outgrown the limit as a stop does. A new worker may have loaded our changes from a
      * state file.
      */
-    private void standBack(FollowingLimit.Exceeded tooLarge) {
-        if (!stoodBack) {
+    private void stopFollowing(FollowingLimit.Exceeded tooLarge) {
+        if (!stoppedFollowing) {
             // The reload that brought the servers may have been logged as a timeout.
             unreachable.ends();
             try {
                 if (withheld.isEmpty()) {
-                    stateSync.standBack();
+                    reconciler.stopFollowing();
                 }
-                stoodBack = true;
+                stoppedFollowing = true;
             } catch (IOException silent) {
                 // The next iteration tries again.
             }
@@ -263,7 +263,7 @@ public final class HaproxyReconcileLoop implements Stage {
     /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
     long timeToNextRun() {
         if (!up) {
-            return stoodBack ? HaproxyPollSchedule.FULL_PASS : HaproxyPollSchedule.RETRY;
+            return stoppedFollowing ? HaproxyPollSchedule.FULL_PASS : HaproxyPollSchedule.RETRY;
         }
         if (sharesReadings()) {
             return schedule.nanosToOwnReading();
@@ -272,7 +272,7 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     private boolean isWatched() {
-        return workerWatch.covers(workerPid) && !stateSync.holdsServers();
+        return pidTracker.covers(workerPid) && !reconciler.holdsServers();
     }
 
     /** A full reading of many servers would hold up the passive checks. */
@@ -281,11 +281,11 @@ public final class HaproxyReconcileLoop implements Stage {
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
-    boolean asked() {
-        return up && (waiting.get() != null || looking.get());
+    boolean hasWork() {
+        return up && (waiting.get() != null || readRequested.get());
     }
 
-    private void step(long now, Optional<CombinedPoll.Answers> shared) throws IOException {
+    private void step(long now, Optional<CombinedPoll.Responses> shared) throws IOException {
         PendingDesiredState next = upToDate(waiting.getAndSet(null));
         if (next != null) {
             current = current == null || tried ? next : PendingDesiredState.newest(current, next);
@@ -293,14 +293,14 @@ public final class HaproxyReconcileLoop implements Stage {
             proven = false;
             proof = null;
         }
-        if (next != null && up && !looking.get() && schedule.mayDefer(now)) {
+        if (next != null && up && !readRequested.get() && schedule.mayDefer(now)) {
             apply();
-        } else if (shared.isPresent() && next == null && !looking.get() && isWatched()) {
-            ActualState actual = stateSync.take(ActualState.of(shared.get().tables()));
+        } else if (shared.isPresent() && next == null && !readRequested.get() && isWatched()) {
+            ActualState actual = reconciler.take(ActualState.of(shared.get().tables()));
             readAt = shared.get().askedAt();
             fullPass(actual, now);
             primaryListener.read(actual);
-        } else if (isAskedToLook() || !up || schedule.isFullPassDue(now)) {
+        } else if (isReadRequested() || !up || schedule.isFullPassDue(now)) {
             fullPass();
         } else if (schedule.isPidCheckDue(now) && anotherWorker()) {
             fullPass();
@@ -309,8 +309,8 @@ public final class HaproxyReconcileLoop implements Stage {
         }
     }
 
-    private boolean isAskedToLook() {
-        return looking.getAndSet(false) && (awaited == NO_WORKER || awaited != followedBy);
+    private boolean isReadRequested() {
+        return readRequested.getAndSet(false) && (awaited == NO_WORKER || awaited != followedBy);
     }
 
     private @Nullable PendingDesiredState upToDate(@Nullable PendingDesiredState submission) {
@@ -319,28 +319,28 @@ public final class HaproxyReconcileLoop implements Stage {
 
     private boolean anotherWorker() throws IOException {
         schedule.pidChecked();
-        return stateSync.worker().pid() != workerPid;
+        return reconciler.worker().pid() != workerPid;
     }
 
     private void fullPass() throws IOException {
         long began = ticker.nanos();
-        ActualState actual = stateSync.refresh();
+        ActualState actual = reconciler.refresh();
         readAt = ticker.nanos();
         fullPass(actual, began);
     }
 
     private void fullPass(ActualState actual, long began) throws IOException {
-        if (!met) {
-            met = true;
-            outdated = meeting.met(actual);
+        if (!contacted) {
+            contacted = true;
+            outdated = firstContact.onFirstContact(actual);
             current = upToDate(current);
         }
-        stoodBack = false;
-        notice(actual.worker());
+        stoppedFollowing = false;
+        detectNewWorker(actual.worker());
         boolean replay = schedule.isReplaying();
         schedule.readInFull(actual.servers().size());
         if (replay) {
-            stateSync.invalidate();
+            reconciler.invalidate();
         }
         boolean untouched = apply();
         if (replay && untouched) {
@@ -353,42 +353,44 @@ public final class HaproxyReconcileLoop implements Stage {
     /** Makes HAProxy match the plan, and returns true if it did so without a command. */
     private boolean apply() throws IOException {
         PendingDesiredState desired = current;
-        stateSync.delivered(delivered);
+        reconciler.delivered(delivered);
         HaproxyReconciler.Outcome outcome = desired == null ? null : sync(desired.plan());
-        Optional<ActualState> now = stateSync.actual();
-        now.map(ActualState::worker).ifPresent(this::notice);
-        now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
+        Optional<ActualState> now = reconciler.actual();
+        now.map(ActualState::worker).ifPresent(this::detectNewWorker);
+        now.ifPresent(state -> reading.update(new HaproxyStats(state, reconciler.mapping(), readAt)));
         if (desired == null || outcome == null) {
             proof = new AppliedDesiredStateVersion(workerPid, 0);
             followedBy = workerPid;
             return false;
         }
         tried = true;
-        reading.compared(stateSync.binding());
+        reading.compared(reconciler.mapping());
         // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
         // the old worker, which lacks the new servers.
-        boolean shown = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
-        proof = shown ? new AppliedDesiredStateVersion(workerPid, desired.plan().sequence()) : null;
-        followedBy = shown ? workerPid : followedBy;
-        if (shown) {
-            startWait.followed(desired.plan());
+        boolean confirmed = outcome.proven() && !(outcome.refused() && schedule.isReplaying());
+        proof = confirmed
+                ? new AppliedDesiredStateVersion(workerPid, desired.plan().sequence())
+                : null;
+        followedBy = confirmed ? workerPid : followedBy;
+        if (confirmed) {
+            startupGate.followed(desired.plan());
         }
-        if (!proven && shown) {
+        if (!proven && confirmed) {
             proven = true;
             listener.applied(
                     desired.plan().sequence(),
                     Duration.ofNanos(ticker.nanos() - desired.causedAt()),
                     outcome.commands());
         }
-        return shown && outcome.commands() == 0 && !outcome.refused();
+        return confirmed && outcome.commands() == 0 && !outcome.refused();
     }
 
     private HaproxyReconciler.Outcome sync(Plan plan) throws IOException {
-        return withheld.isPresent() ? stateSync.observe(plan, withheld.get()) : stateSync.converge(plan);
+        return withheld.isPresent() ? reconciler.observe(plan, withheld.get()) : reconciler.converge(plan);
     }
 
     /** Detects a new worker, which knows none of the commands that the previous worker got. */
-    private void notice(WorkerInfo now) {
+    private void detectNewWorker(WorkerInfo now) {
         if (now.pid() == workerPid) {
             return;
         }
@@ -403,7 +405,7 @@ public final class HaproxyReconcileLoop implements Stage {
         proof = null;
         followedBy = NO_WORKER;
         schedule.workerChanged();
-        stateSync.invalidate();
+        reconciler.invalidate();
     }
 
     private void found(WorkerInfo now) {
@@ -422,8 +424,8 @@ public final class HaproxyReconcileLoop implements Stage {
             listener.down();
             unreachable.begins(() -> Event.error("haproxy_down").reason(access.explain(why)));
         }
-        stateSync.unanswered();
-        reading.fellSilent(stateSync.binding());
+        reconciler.unanswered();
+        reading.fellSilent(reconciler.mapping());
         proof = null;
     }
 
@@ -435,12 +437,12 @@ public final class HaproxyReconcileLoop implements Stage {
         if (up && withheld.isEmpty()) {
             up = false;
             try {
-                stateSync.handBack();
+                reconciler.handBack();
             } catch (IOException gone) {
                 // HAProxy is gone, so the health checks that we paused need no resuming: it restarts with them on.
             }
         }
-        stateSync.close();
+        reconciler.close();
     }
 
     @Override

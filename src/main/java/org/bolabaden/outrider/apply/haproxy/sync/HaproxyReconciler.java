@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
 import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
-import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeOverrides;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -45,55 +45,55 @@ final class HaproxyReconciler {
     private final Ticker ticker;
     private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
-    private final HealthCheckDisagreements conflicts;
+    private final HealthCheckDisagreements disagreements;
     private final HaproxyWarnings warnings;
     private final AddServerCommandBuilder additions;
     private final RemovedServerDrainTracker removed;
     private final PrimaryFailoverListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final HealthCheckTypeDetector checks = new HealthCheckTypeDetector();
-    private final OutriderOverrideTracker changed;
+    private final OutriderOverrideTracker tracker;
     private final ForcedDownServers holds = new ForcedDownServers();
     private final ServersEjectedByOutrider removals = new ServersEjectedByOutrider();
     private final OperatorOverrules overrules = new OperatorOverrules();
-    private final LeftoverServerOverrideDetector returning;
+    private final LeftoverServerOverrideDetector leftovers;
     private final CommandSender sender;
     private final DriftDetector drift;
-    private final HaproxyConfigLocator configuration;
+    private final HaproxyConfigLocator locator;
     private final ServerOverridesBeforeRestart earlier;
-    private final UndoOnExitCommands atOurEnd;
+    private final UndoOnExitCommands undoOnExit;
     private final ListeningPorts ports;
     private final StickTables stickTables;
-    private final DesiredStateCalculator translator = new DesiredStateCalculator(checks);
+    private final DesiredStateCalculator calculator = new DesiredStateCalculator(checks);
     private @Nullable ActualState actual;
-    private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
+    private HaproxyCheckTimings timings = HaproxyCheckTimings.NONE;
     private List<String> managed = List.of();
     private long delivered;
     private boolean refused;
-    private volatile @Nullable ReconcileSnapshot comparison;
+    private volatile @Nullable ReconcileSnapshot lastSnapshot;
 
     HaproxyReconciler(
             RuntimeSocket socket,
-            HaproxyConfigLocator configuration,
+            HaproxyConfigLocator locator,
             ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
             PrimaryFailoverListener primaryListener,
             Ticker ticker) {
-        this.changed = new OutriderOverrideTracker(configuration.isRendered());
-        this.returning = new LeftoverServerOverrideDetector(changed);
+        this.tracker = new OutriderOverrideTracker(locator.isRendered());
+        this.leftovers = new LeftoverServerOverrideDetector(tracker);
         this.socket = socket;
         this.ticker = ticker;
-        this.configuration = configuration;
+        this.locator = locator;
         this.earlier = earlier;
-        this.atOurEnd = new UndoOnExitCommands(socket, ticker);
+        this.undoOnExit = new UndoOnExitCommands(socket, ticker);
         this.ports = new ListeningPorts(socket);
         this.stickTables = new StickTables(socket);
         this.listener = listener;
         this.rejected = new RejectedCommands(events);
-        this.conflicts = new HealthCheckDisagreements(events);
+        this.disagreements = new HealthCheckDisagreements(events);
         this.warnings = new HaproxyWarnings(events);
-        this.additions = new AddServerCommandBuilder(configuration, events);
+        this.additions = new AddServerCommandBuilder(locator, events);
         this.removed = new RemovedServerDrainTracker(events);
         this.primaryListener = primaryListener;
         this.sender = new CommandSender(socket, listener, rejected, additions, holds, this::carriedOut);
@@ -102,13 +102,13 @@ final class HaproxyReconciler {
 
     /** Lets go of HAProxy, and waits until our changes are on the disk. */
     void close() {
-        atOurEnd.close();
+        undoOnExit.close();
         earlier.file().ifPresent(ServerOverridesFile::close);
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
-    Optional<ReconcileSnapshot> comparison() {
-        return Optional.ofNullable(comparison);
+    Optional<ReconcileSnapshot> snapshot() {
+        return Optional.ofNullable(lastSnapshot);
     }
 
     /** Returns HAProxy's state as last read. */
@@ -117,8 +117,8 @@ final class HaproxyReconciler {
     }
 
     /** Returns the mapping of the registry's backends to HAProxy's servers from the last sync. */
-    ServiceToHaproxyMapping binding() {
-        return translator.mapping();
+    ServiceToHaproxyMapping mapping() {
+        return calculator.mapping();
     }
 
     /** Reads HAProxy's whole state again. */
@@ -129,21 +129,21 @@ final class HaproxyReconciler {
     /** Takes a full reading that began after the last command. */
     ActualState take(ActualState now) {
         ActualState before = actual;
-        returning.confirm(now);
+        leftovers.confirm(now);
         if (before != null && !now.worker().continues(before.worker())) {
             anotherWorker();
-            returning.adopt(before.servers(), now);
+            leftovers.adopt(before.servers(), now);
         }
         if (before == null || mayHaveOtherFiles(before, now)) {
-            changed.follow(configuration.ofUser(now.worker()));
-            written = new HaproxyCheckTimings(changed.userFiles());
+            tracker.follow(locator.ofUser(now.worker()));
+            timings = new HaproxyCheckTimings(tracker.userFiles());
         }
         checks.observe(now);
         removed.read(now, ticker.nanos());
         if (before == null) {
             inherit(now);
         } else {
-            changed.observe(now);
+            tracker.observe(now);
         }
         sender.readInFull();
         actual = now;
@@ -153,7 +153,7 @@ final class HaproxyReconciler {
     /** Files that could not be read are tried again when a server was added, for which they must have been readable. */
     private boolean mayHaveOtherFiles(ActualState before, ActualState actual) {
         return !actual.worker().continues(before.worker())
-                || (changed.userFiles().isUnread()
+                || (tracker.userFiles().isUnread()
                         && !before.serverStats()
                                 .keySet()
                                 .equals(actual.serverStats().keySet()));
@@ -161,21 +161,21 @@ final class HaproxyReconciler {
 
     /** Finds the changes that the previous process has left in HAProxy. */
     private void inherit(ActualState actual) {
-        earlier.file().ifPresent(saved -> changed.restore(saved.read(), actual));
-        changed.observe(actual);
-        returning.adopt(Map.of(), actual);
+        earlier.file().ifPresent(saved -> tracker.restore(saved.read(), actual));
+        tracker.observe(actual);
+        leftovers.adopt(Map.of(), actual);
         if (earlier.upgraded()) {
-            changed.inheritAll(actual);
+            tracker.inheritAll(actual);
         }
         if (earlier.upgraded() || earlier.byNames()) {
-            changed.inheritByNames(actual);
+            tracker.inheritByNames(actual);
         }
     }
 
     /** Notes that HAProxy does not answer. */
     void unanswered() {
         drift.forget();
-        atOurEnd.unanswered();
+        undoOnExit.unanswered();
     }
 
     /** Records that the outputs of all plans up to this number have been loaded, or have failed. */
@@ -208,13 +208,14 @@ final class HaproxyReconciler {
     Outcome converge(Plan plan) throws IOException {
         ActualState found = withPresentWeights(plan, actual != null ? actual : refresh());
         DesiredState desired = desired(plan, found);
-        SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
+        SinglePrimaryBackends singlePrimary = SinglePrimaryBackends.of(desired, tracker.userFiles());
         // The session closer is told before HAProxy, so that it does not cut the server that is about to be offered.
-        primaryListener.wanted(exclusive.and(OneAtATimeBackends.of(plan)));
+        primaryListener.setDesired(singlePrimary.and(OneAtATimeBackends.of(plan)));
         sender.beginCount();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;
-        switches.observe(exclusive, found, now).forEach(move -> primaryListener.switched(move, sender.counted()));
+        switches.observe(singlePrimary, found, now)
+                .forEach(change -> primaryListener.switched(change, sender.counted()));
         return outcome;
     }
 
@@ -223,9 +224,9 @@ final class HaproxyReconciler {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
         ReconcileSnapshot snapshot =
-                new ReconcileSnapshot(plan, binding(), desired, found, Set.of(), Map.of(), written, desired.actions());
+                new ReconcileSnapshot(plan, mapping(), desired, found, Set.of(), Map.of(), timings, desired.actions());
         withheld.take(todo(plan, desired, found), snapshot);
-        comparison = snapshot;
+        lastSnapshot = snapshot;
         return new Outcome(0, true, false);
     }
 
@@ -238,7 +239,7 @@ final class HaproxyReconciler {
         managed = plan.services().values().stream()
                 .filter(ServicePlan::hasLoweredWeight)
                 .flatMap(service -> Stream.ofNullable(
-                        binding().backends().get(service.service().name())))
+                        mapping().backends().get(service.service().name())))
                 .toList();
         backends.addAll(managed);
         backends.retainAll(last.backendStats().keySet());
@@ -252,7 +253,7 @@ final class HaproxyReconciler {
         for (int round = 0; ; round++) {
             List<RuntimeApiCommand> todo = todo(plan, desired, state);
             if (round == 0) {
-                conflicts.observe(desired, state, plan, ticker.nanos());
+                disagreements.observe(desired, state, plan, ticker.nanos());
                 report(drift.drifted(plan, desired, state, todo), desired, state);
             }
             if (todo.isEmpty() || round == ROUNDS) {
@@ -261,17 +262,17 @@ final class HaproxyReconciler {
                 } else {
                     drift.forget();
                 }
-                holds.follow(desired, state, changed, checks, overrules::hasBroughtBack, ticker.nanos());
-                returning.remember(state);
-                earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
-                comparison = settled(plan, desired, state);
+                holds.follow(desired, state, tracker, checks, overrules::hasBroughtBack, ticker.nanos());
+                leftovers.remember(state);
+                earlier.file().ifPresent(saved -> saved.save(tracker.handWritten()));
+                lastSnapshot = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
             if (round > 0) {
-                ticker.rest(SETTLE_NANOS);
+                ticker.sleep(SETTLE_NANOS);
             }
             sent += todo.size();
-            atOurEnd.add(ForcedDownServers.handBackOf(todo, desired, state, changed), state);
+            undoOnExit.add(ForcedDownServers.handBackOf(todo, desired, state, tracker), state);
 
             send(todo, state);
             ActualState before = state;
@@ -280,75 +281,75 @@ final class HaproxyReconciler {
                     || !state.servers().keySet().equals(before.servers().keySet())) {
                 desired = desired(plan, state);
             } else {
-                var _ = overrules.observe(desired, state, changed, written, ticker.nanos());
+                var _ = overrules.observe(desired, state, tracker, timings, ticker.nanos());
             }
         }
     }
 
     private void send(List<RuntimeApiCommand> todo, ActualState state) throws IOException {
-        removals.sending(todo, state, written, ticker.nanos());
+        removals.sending(todo, state, timings, ticker.nanos());
         overrules.sending(todo, ticker.nanos());
         try {
             sender.send(todo, state);
         } catch (IOException unanswered) {
-            returning.unanswered(todo);
+            leftovers.unanswered(todo);
             throw unanswered;
         }
     }
 
     /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
     private ReconcileSnapshot settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
-        List<RuntimeApiCommand> resets = changed.weightResets(state);
-        Set<RuntimeApiCommand> lasting = new HashSet<>(atOurEnd.leave(
+        List<RuntimeApiCommand> resets = tracker.weightResets(state);
+        Set<RuntimeApiCommand> lasting = new HashSet<>(undoOnExit.leave(
                 Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
         // Weights that outlast a kill keep no server out, and the next start undoes them.
         resets.forEach(lasting::remove);
         boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
         return new ReconcileSnapshot(
                 plan,
-                binding(),
+                mapping(),
                 desired,
                 state,
                 lasting,
                 handWritten ? ports.of(state) : Map.of(),
-                written,
+                timings,
                 desired.actions());
     }
 
     private DesiredState desired(Plan plan, ActualState state) throws IOException {
-        if (state.backendStats().keySet().stream().anyMatch(changed.userFiles()::isIncomplete)) {
+        if (state.backendStats().keySet().stream().anyMatch(tracker.userFiles()::isIncomplete)) {
             stickTables.read();
         }
         DesiredState desired = translate(plan, state);
-        if (overrules.observe(desired, state, changed, written, ticker.nanos())) {
+        if (overrules.observe(desired, state, tracker, timings, ticker.nanos())) {
             desired = translate(plan, state);
         }
-        warnings.observe(plan, binding(), delivered);
+        warnings.observe(plan, mapping(), delivered);
         return desired;
     }
 
     private DesiredState translate(Plan plan, ActualState state) {
-        RuntimeFacts facts =
-                new RuntimeFacts(changed.foreignWeights(state), overrules.overruled(), stickTables.mayExist());
-        return translator.desired(plan, state, sender.addedBackups(), facts, changed.userFiles());
+        RuntimeOverrides overrides =
+                new RuntimeOverrides(tracker.foreignWeights(state), overrules.overruled(), stickTables.mayExist());
+        return calculator.desired(plan, state, sender.addedBackups(), overrides, tracker.userFiles());
     }
 
     private List<RuntimeApiCommand> todo(Plan plan, DesiredState desired, ActualState state) {
         long now = ticker.nanos();
-        changed.inherit(desired, state);
-        removed.wanted(desired, now);
+        tracker.inherit(desired, state);
+        removed.setDesired(desired, now);
         ServerChangeConstraints constraints = new ServerChangeConstraints(
                 sender.fixedWeights(),
-                ref -> conflicts.mayOverrule(ref, now),
+                ref -> disagreements.mayOverrule(ref, now),
                 checks::onlyConnect,
-                changed,
+                tracker,
                 removed::isDrained,
                 holds::cannotHold,
-                removals.ended(desired, state, written, checks, now));
+                removals.ended(desired, state, timings, checks, now));
         List<RuntimeApiCommand> difference = ServerDiff.difference(desired, state, constraints);
         List<RuntimeApiCommand> todo =
-                new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
-        NoLongerManagedServerRestorer.find(changed.handWritten(), plan, desired, binding())
+                new ArrayList<>(additions.completed(difference, plan, mapping(), state, delivered));
+        NoLongerManagedServerRestorer.find(tracker.handWritten(), plan, desired, mapping())
                 .forEach((ref, change) -> state.server(ref)
                         .ifPresent(server -> todo.addAll(NoLongerManagedServerRestorer.undo(change, server))));
         todo.removeIf(holds::isFutile);
@@ -370,9 +371,9 @@ final class HaproxyReconciler {
     }
 
     private void carriedOut(RuntimeApiCommand command) {
-        changed.accepted(command);
+        tracker.accepted(command);
         if (command instanceof HealthUp) {
-            conflicts.overruled(command.server(), ticker.nanos());
+            disagreements.overruled(command.server(), ticker.nanos());
         }
     }
 
@@ -420,18 +421,18 @@ final class HaproxyReconciler {
     /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
         endHolds();
-        if (actual != null && !changed.weightResets(actual).isEmpty()) {
+        if (actual != null && !tracker.weightResets(actual).isEmpty()) {
             resetWeights(refresh());
         }
     }
 
     /** Hands back a HAProxy that is too large for a full reading. */
-    void standBack() throws IOException {
+    void stopFollowing() throws IOException {
         ActualState last = actual;
         if (last != null) {
             endHolds();
             Set<String> weighted = new LinkedHashSet<>();
-            changed.weightResets(last)
+            tracker.weightResets(last)
                     .forEach(reset -> weighted.add(reset.server().backend()));
             resetWeights(last.with(weighted, socket.stateTables().rows(weighted)));
             holds.forget();
@@ -447,15 +448,15 @@ final class HaproxyReconciler {
     }
 
     private void resetWeights(ActualState actual) throws IOException {
-        sender.send(changed.weightResets(actual), actual);
+        sender.send(tracker.weightResets(actual), actual);
         // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
-        atOurEnd.leave(List.of(), actual);
-        earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
+        undoOnExit.leave(List.of(), actual);
+        earlier.file().ifPresent(saved -> saved.save(tracker.handWritten()));
     }
 
     private void anotherWorker() {
         sender.workerChanged();
-        atOurEnd.close();
+        undoOnExit.close();
         ports.workerChanged();
         stickTables.workerChanged();
         overrules.forget();

@@ -80,7 +80,7 @@ final class HaproxyWarnings {
                         .map(InetAddress::getHostAddress)
                         .orElse("unresolved") + ":"
                 + found.map(ServerState::port).orElse(0);
-        List<String> edge =
+        List<String> fromTo =
                 switch (command) {
                     case RuntimeApiCommand.SetState set ->
                         List.of(admin, set.admin().word());
@@ -96,6 +96,6 @@ final class HaproxyWarnings {
                     case RuntimeApiCommand.DeleteServer _ -> List.of("present", "absent");
                     default -> List.of("absent", "present");
                 };
-        return event.change(found.isEmpty() ? "absent" : edge.getFirst(), edge.getLast());
+        return event.change(found.isEmpty() ? "absent" : fromTo.getFirst(), fromTo.getLast());
     }
 }

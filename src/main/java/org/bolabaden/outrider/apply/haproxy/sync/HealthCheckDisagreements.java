@@ -38,7 +38,7 @@ final class HealthCheckDisagreements {
     private final Map<ServerRef, Long> failingSince = new HashMap<>();
     private final Map<ServerRef, Long> overruled = new HashMap<>();
     private final Set<ServerRef> disputed = new HashSet<>();
-    private final Set<ServiceName> advised = new HashSet<>();
+    private final Set<ServiceName> suggested = new HashSet<>();
 
     HealthCheckDisagreements(EventSink events) {
         this.events = events;
@@ -67,7 +67,7 @@ final class HealthCheckDisagreements {
                         .filter(server -> fails(server.ref(), actual))
                         .toList();
                 failing.forEach(server -> stillFailing.add(server.ref()));
-                advise(failing, actual, plan, nowNanos);
+                suggestRemedy(failing, actual, plan, nowNanos);
                 continue;
             }
             pool.servers().forEach(server -> ours.put(server.ref(), server));
@@ -103,7 +103,7 @@ final class HealthCheckDisagreements {
                 >= CONFIRMATION.plus(interval.multipliedBy(2)).toNanos();
     }
 
-    private void advise(List<DesiredState.Server> against, ActualState actual, Plan plan, long nowNanos) {
+    private void suggestRemedy(List<DesiredState.Server> against, ActualState actual, Plan plan, long nowNanos) {
         ServicePlan planned = against.isEmpty()
                 ? null
                 : plan.services().get(against.getFirst().backend().service());
@@ -115,7 +115,7 @@ final class HealthCheckDisagreements {
                 .filter(server -> lasts(server.ref(), service, nowNanos))
                 .flatMap(server -> actual.server(server.ref()).stream())
                 .toList();
-        if (down.isEmpty() || !advised.add(service.name())) {
+        if (down.isEmpty() || !suggested.add(service.name())) {
             return;
         }
         events.emit(Event.warn("haproxy_check_disagrees")
@@ -123,7 +123,7 @@ final class HealthCheckDisagreements {
                 .change("up", "down")
                 .reason("HAProxy's own check holds " + HealthCheckSuggestions.names(down)
                         + " down while Outrider's passes: HAProxy's check is stricter, and takes precedence."
-                        + (planned.exclusive()
+                        + (planned.singlePrimary()
                                 ? ""
                                 : " Give Outrider the same health check, in services.yaml: "
                                         + HealthCheckSuggestions.remedy(service, down.getFirst()))));

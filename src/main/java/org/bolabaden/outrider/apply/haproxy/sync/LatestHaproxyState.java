@@ -10,7 +10,10 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
-/** What was last read of HAProxy. The reconcile loop's thread writes it, and any thread may ask without delaying that one. */
+/**
+ * What was last read of HAProxy. The reconcile loop's thread writes it, and any thread may ask without delaying that
+ * one.
+ */
 public final class LatestHaproxyState {
     /** The last reading of HAProxy; empty if there was none, or HAProxy is gone. */
     private final ObservableValue<Optional<HaproxyStats>> read = new ObservableValue<>(

@@ -23,29 +23,29 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * the operator's before, or belongs to a server to which we have given nothing but the mark.
  */
 final class LeftoverServerOverrideDetector {
-    private final OutriderOverrideTracker changes;
+    private final OutriderOverrideTracker tracker;
     private final Set<ServerRef> everLowered = new HashSet<>();
     private final Set<ServerRef> everHeld = new HashSet<>();
     private final Map<ServerRef, Integer> operators = new HashMap<>();
     private final Set<RuntimeApiCommand> unanswered = new HashSet<>();
 
-    LeftoverServerOverrideDetector(OutriderOverrideTracker changes) {
-        this.changes = changes;
+    LeftoverServerOverrideDetector(OutriderOverrideTracker tracker) {
+        this.tracker = tracker;
     }
 
     /** Remembers the changes that HAProxy has now, since a state file may save them. */
     void remember(ActualState actual) {
         operators.clear();
         actual.servers().values().stream()
-                .filter(changes::hasForeignWeight)
+                .filter(tracker::hasForeignWeight)
                 .forEach(server -> operators.put(server.ref(), server.weight()));
-        changes.handWritten().forEach((ref, change) -> {
+        tracker.handWritten().forEach((ref, change) -> {
             if (change.down()) {
                 everHeld.add(ref);
             }
             actual.server(ref)
                     .filter(LeftoverServerOverrideDetector::hasOtherWeight)
-                    .filter(changes::hasOurWeight)
+                    .filter(tracker::hasOurWeight)
                     .ifPresent(_ -> everLowered.add(ref));
         });
         everLowered.retainAll(actual.servers().keySet());
@@ -63,7 +63,7 @@ final class LeftoverServerOverrideDetector {
                 .filter(command -> actual.server(command.server())
                         .filter(now -> shows(now, command))
                         .isPresent())
-                .forEach(changes::accepted);
+                .forEach(tracker::accepted);
         unanswered.clear();
     }
 
@@ -96,12 +96,12 @@ final class LeftoverServerOverrideDetector {
                 .flatMap(List::stream)
                 .filter(this::mayBeOurs)
                 .forEach(server -> {
-                    changes.adoptWeight(server);
+                    tracker.adoptWeight(server);
                     everLowered.add(server.ref());
                 });
         // HAProxy may have ended a killed process's holds after a state file had saved them.
-        changes.handWritten().keySet().stream()
-                .filter(ref -> changes.of(ref).down())
+        tracker.handWritten().keySet().stream()
+                .filter(ref -> tracker.of(ref).down())
                 .forEach(everHeld::add);
         for (ServerRef ref : everHeld) {
             ServerState last = before.get(ref);
@@ -111,7 +111,7 @@ final class LeftoverServerOverrideDetector {
                     && actual.server(ref)
                             .filter(LeftoverServerOverrideDetector::isDownWithoutCheck)
                             .isPresent()) {
-                changes.setDown(ref, true);
+                tracker.setDown(ref, true);
             }
         }
     }
@@ -123,7 +123,7 @@ final class LeftoverServerOverrideDetector {
     }
 
     private boolean hadTheMark(ServerState server) {
-        return changes.of(server.ref())
+        return tracker.of(server.ref())
                 .weight()
                 .filter(RecognizableWeightScaler::isMark)
                 .isPresent();

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
  * Says which services Outrider manages in a haproxy.cfg that the user wrote, and which it cannot manage. Pure.
  *
  * @param backends HAProxy's backend of each managed service, by the service's name
- * @param unsteered the services that have no backend in HAProxy, and that no template gives to a proxy
+ * @param unmanaged the services that have no backend in HAProxy, and that no template gives to a proxy
  */
-public record ManagedServices(Map<String, String> backends, List<Service> unsteered) {
+public record ManagedServices(Map<String, String> backends, List<Service> unmanaged) {
     /** The result if there is no HAProxy, or it does not answer. */
     public static final ManagedServices NONE = new ManagedServices(Map.of(), List.of());
 
@@ -37,7 +37,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
                 .map(pool -> pool.servers().getFirst().backend().service())
                 .collect(Collectors.toSet());
         Map<String, String> backends = new LinkedHashMap<>();
-        List<Service> unsteered = new ArrayList<>();
+        List<Service> unmanaged = new ArrayList<>();
         snapshot.plan().services().forEach((name, planned) -> {
             String backend = snapshot.mapping().backends().get(name);
             Service service = planned.service();
@@ -46,10 +46,10 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
             if (backend != null && (bySocketAlone || handWritten.contains(name))) {
                 backends.put(name.value(), backend);
             } else if (backend == null && bySocketAlone && !service.isFollowed() && isChecked(planned)) {
-                unsteered.add(service);
+                unmanaged.add(service);
             }
         });
-        return new ManagedServices(backends, unsteered);
+        return new ManagedServices(backends, unmanaged);
     }
 
     /** Before its first check a backend has no address by which its server could be found. */
@@ -74,7 +74,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
     }
 
     public Stream<Cause> causes(Instant now) {
-        return unsteered.stream()
+        return unmanaged.stream()
                 .map(Service::name)
                 .map(name -> Cause.ofService(
                         CauseKind.NOT_STEERED,

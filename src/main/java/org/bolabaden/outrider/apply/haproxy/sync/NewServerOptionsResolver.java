@@ -33,12 +33,12 @@ record NewServerOptionsResolver(
     private static final Set<String> TLS_NAMES = Set.of("sni", "check-sni", "verifyhost");
     private static final Set<String> ADDRESSES = Set.of("addr", "agent-addr");
 
-    ServerConnectionOptions reach() {
+    ServerConnectionOptions resolve() {
         Optional<Line> own = configured.servers().stream()
                 .filter(line -> line.name().equals(added.id().serverName()))
                 .findFirst();
         if (own.isPresent()) {
-            return sayable(own.get().options());
+            return sendable(own.get().options());
         }
         List<Line> alike = configured.servers().stream().filter(this::alike).toList();
         if (alike.isEmpty()) {
@@ -61,7 +61,7 @@ record NewServerOptionsResolver(
         return notItsOwn(patterns.getFirst(), patterns.size())
                 .<ServerConnectionOptions>map(option -> new ServerConnectionOptions.Unknown(
                         "'" + option + "' of " + alike.getFirst().name() + " may apply only to that server", options))
-                .orElseGet(() -> sayable(options));
+                .orElseGet(() -> sendable(options));
     }
 
     /** Returns the options for the first server of a backend, which can only come from {@code default-server}. */
@@ -74,11 +74,11 @@ record NewServerOptionsResolver(
         return added.tls() && !defaults.has("ssl")
                 ? new ServerConnectionOptions.Unknown(
                         "no default-server line says how its certificate is verified", options)
-                : sayable(options);
+                : sendable(options);
     }
 
-    private static ServerConnectionOptions sayable(ServerOptions options) {
-        return options.sayable()
+    private static ServerConnectionOptions sendable(ServerOptions options) {
+        return options.sendable()
                 ? new ServerConnectionOptions.LikeNeighbours(options)
                 : new ServerConnectionOptions.Unknown("an option has a variable, a blank or a quote in it", options);
     }
@@ -121,7 +121,7 @@ record NewServerOptionsResolver(
     }
 
     private static String tlsName(Backend backend) {
-        return backend.upstreamTls().serverName().orElse(backend.id().endpoint().host());
+        return backend.backendTls().serverName().orElse(backend.id().endpoint().host());
     }
 
     /**
@@ -141,7 +141,7 @@ record NewServerOptionsResolver(
                         default -> false;
                     };
                 })
-                .map(option -> pattern.said(option.getKey()))
+                .map(option -> pattern.text(option.getKey()))
                 .findFirst();
     }
 
@@ -155,7 +155,7 @@ record NewServerOptionsResolver(
     }
 
     private static String differ(Line one, Line other, String option) {
-        return one.name() + " has '" + one.options().said(option) + "' and " + other.name() + " has not";
+        return one.name() + " has '" + one.options().text(option) + "' and " + other.name() + " has not";
     }
 
     /** Returns the name of an option that the other server lacks, or has with another value. */

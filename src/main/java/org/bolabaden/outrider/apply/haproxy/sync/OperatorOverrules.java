@@ -40,7 +40,7 @@ final class OperatorOverrules {
     private Map<ServerRef, Seen> unwanted = Map.of();
     private final Map<ServerRef, Long> markedDownAt = new HashMap<>();
     private final Map<ServerRef, Long> readmittedAt = new HashMap<>();
-    private final Map<ServerRef, Place> places = new HashMap<>();
+    private final Map<ServerRef, Target> targets = new HashMap<>();
     private final Set<ServerRef> moved = new HashSet<>();
 
     private enum Phase {
@@ -54,9 +54,9 @@ final class OperatorOverrules {
     private record Seen(Phase phase, long at) {}
 
     /** Where a server and its check go, and the backend of services.yaml that it stands for. */
-    private record Place(BackendId listed, List<Object> endpoints) {
-        static Place of(DesiredState.Server server, ServerState now, UserHaproxyConfig files) {
-            return new Place(
+    private record Target(BackendId listed, List<Object> endpoints) {
+        static Target of(DesiredState.Server server, ServerState now, UserHaproxyConfig files) {
+            return new Target(
                     server.backend(),
                     List.of(
                             now.address().filter(_ -> !files.mayResolve(now)),
@@ -71,19 +71,19 @@ final class OperatorOverrules {
     boolean observe(
             DesiredState desired,
             ActualState actual,
-            OutriderOverrideTracker ours,
+            OutriderOverrideTracker tracker,
             HaproxyCheckTimings timings,
             long now) {
         Map<ServerRef, String> before = overruled();
         Map<ServerRef, Seen> next = new HashMap<>();
         readmittedAt.values().removeIf(at -> now - at > AFTER_EJECTION);
         desired.pools().stream()
-                .filter(pool -> pool.handWritten() && !pool.exclusive())
+                .filter(pool -> pool.handWritten() && !pool.singlePrimary())
                 .flatMap(pool -> pool.servers().stream())
-                .filter(server -> !ours.isRendered(server.ref()))
+                .filter(server -> !tracker.isRendered(server.ref()))
                 .forEach(server -> actual.server(server.ref()).ifPresent(state -> {
-                    followPlace(server, state, ours.userFiles());
-                    if (!server.ready() && ours.of(server.ref()).admin() == Admin.READY) {
+                    followTarget(server, state, tracker.userFiles());
+                    if (!server.ready() && tracker.of(server.ref()).admin() == Admin.READY) {
                         seen(server, state, actual, timings, now).ifPresent(seen -> next.put(server.ref(), seen));
                     }
                 }));
@@ -92,13 +92,14 @@ final class OperatorOverrules {
         return !before.equals(overruled());
     }
 
-    private void followPlace(DesiredState.Server server, ServerState now, UserHaproxyConfig files) {
+    private void followTarget(DesiredState.Server server, ServerState now, UserHaproxyConfig files) {
         if (server.followed() || now.fromSrvRecord()) {
             return;
         }
-        Place place = Place.of(server, now, files);
-        Place first = places.merge(now.ref(), place, (known, _) -> known.listed.equals(place.listed) ? known : place);
-        if (first.equals(place)) {
+        Target target = Target.of(server, now, files);
+        Target first =
+                targets.merge(now.ref(), target, (known, _) -> known.listed.equals(target.listed) ? known : target);
+        if (first.equals(target)) {
             moved.remove(now.ref());
         } else {
             moved.add(now.ref());
@@ -140,7 +141,7 @@ final class OperatorOverrules {
         }
         Long marked = markedDownAt.get(server.ref());
         return marked == null
-                || now - marked >= timings.shortestRise(server.ref(), actual).toNanos();
+                || now - marked >= timings.minRise(server.ref(), actual).toNanos();
     }
 
     /** Notes commands that are about to be sent. */
@@ -152,7 +153,7 @@ final class OperatorOverrules {
                 markedDownAt.put(server, now);
             } else if (command instanceof RuntimeApiCommand.SetAddress
                     || command instanceof RuntimeApiCommand.AddServer) {
-                places.remove(server);
+                targets.remove(server);
             }
         }
     }
@@ -188,6 +189,6 @@ final class OperatorOverrules {
         unwanted = Map.of();
         markedDownAt.clear();
         readmittedAt.clear();
-        places.keySet().retainAll(moved);
+        targets.keySet().retainAll(moved);
     }
 }

@@ -150,7 +150,7 @@ final class OutriderOverrideTracker {
 
     /** Takes maintenance for an earlier release's if it leaves a single-primary pool one server at most. */
     private void inheritReplicas(DesiredState.Pool pool) {
-        if (!pool.exclusive() || unexplained.isEmpty()) {
+        if (!pool.singlePrimary() || unexplained.isEmpty()) {
             return;
         }
         List<ServerRef> out = pool.servers().stream()

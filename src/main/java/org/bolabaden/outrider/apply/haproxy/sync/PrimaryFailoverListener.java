@@ -11,14 +11,14 @@ public interface PrimaryFailoverListener {
     PrimaryFailoverListener NONE = new PrimaryFailoverListener() {};
 
     /** Called with the servers that may have sessions in each single-primary pool, before HAProxy gets the commands. */
-    default void wanted(SinglePrimaryBackends pools) {}
+    default void setDesired(SinglePrimaryBackends pools) {}
 
     /**
      * Called when a reading of HAProxy shows that a pool has switched.
      *
      * @param sessions how many sessions each server had when it was taken out
      */
-    default void switched(PrimarySwitchDetector.Switch move, Map<ServerRef, Integer> sessions) {}
+    default void switched(PrimarySwitchDetector.Switch change, Map<ServerRef, Integer> sessions) {}
 
     /** Called when a new worker answers without an outage in between, so that the previous one is now an old worker. */
     default void reloaded() {}

@@ -16,7 +16,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
-/** Detects in readings of HAProxy that a single-primary pool has switched. Confined to the reconcile loop's thread; no I/O. */
+/**
+ * Detects in readings of HAProxy that a single-primary pool has switched. Confined to the reconcile loop's thread; no
+ * I/O.
+ */
 public final class PrimarySwitchDetector {
     private final Map<String, Set<String>> readyBefore = new HashMap<>();
 
@@ -26,11 +29,11 @@ public final class PrimarySwitchDetector {
      * @param from the server that was ready before, as the registry names it; empty if none was
      * @param to the only server that is ready now; empty if none is, or several are
      * @param left the servers that must have no sessions any more
-     * @param news true if the ready server differs from the last one reported; false if a worker had only started with
+     * @param isNew true if the ready server differs from the last one reported; false if a worker had only started with
      *     an older file
      */
     public record Switch(
-            ServiceName service, Optional<String> from, Optional<String> to, Set<ServerRef> left, boolean news) {
+            ServiceName service, Optional<String> from, Optional<String> to, Set<ServerRef> left, boolean isNew) {
         public Switch {
             left = Set.copyOf(left);
         }
@@ -53,10 +56,14 @@ public final class PrimarySwitchDetector {
             Set<String> gone = new TreeSet<>(were);
             gone.addAll(reported);
             gone.removeAll(are);
-            boolean news = !reported.equals(are);
-            if (news || !gone.isEmpty()) {
+            boolean isNew = !reported.equals(are);
+            if (isNew || !gone.isEmpty()) {
                 switches.add(new Switch(
-                        pool.service(), first(reported, are, pool), only(are, pool), refs(backend, gone, pools), news));
+                        pool.service(),
+                        first(reported, are, pool),
+                        only(are, pool),
+                        refs(backend, gone, pools),
+                        isNew));
             }
         });
         return switches;

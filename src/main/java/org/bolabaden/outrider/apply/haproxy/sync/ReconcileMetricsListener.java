@@ -3,8 +3,8 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import java.time.Duration;
 
 /**
- * Receives what the {@link HaproxyReconcileLoop} does, for metrics. It is called on the reconcile loop's thread and must not
- * block; its exceptions are reported as faults of that loop.
+ * Receives what the {@link HaproxyReconcileLoop} does, for metrics. It is called on the reconcile loop's thread and
+ * must not block; its exceptions are reported as faults of that loop.
  */
 public interface ReconcileMetricsListener {
     /** A listener that ignores everything. */

@@ -43,9 +43,9 @@ public final class RemovedServerDrainTracker {
     }
 
     /** Notes which servers have to go. A server that is listed again starts anew at its next removal. */
-    void wanted(DesiredState desired, long now) {
+    void setDesired(DesiredState desired, long now) {
         Set<ServerRef> surplus = desired.pools().stream()
-                .filter(pool -> !pool.exclusive())
+                .filter(pool -> !pool.singlePrimary())
                 .flatMap(pool -> pool.surplus().stream())
                 .collect(Collectors.toSet());
         draining.keySet().retainAll(surplus);
@@ -65,7 +65,7 @@ public final class RemovedServerDrainTracker {
                 // so it is not ready for deletion.
                 drain.over = false;
             } else if (!drain.over) {
-                look(server, drain, actual.sessions(server), Duration.ofNanos(now - drain.since));
+                update(server, drain, actual.sessions(server), Duration.ofNanos(now - drain.since));
             }
         });
     }
@@ -76,7 +76,7 @@ public final class RemovedServerDrainTracker {
         return drain != null && drain.over;
     }
 
-    private void look(ServerRef server, Draining drain, long sessions, Duration waited) {
+    private void update(ServerRef server, Draining drain, long sessions, Duration waited) {
         String limit = MAX_DRAIN.toMinutes() + " minutes";
         drain.over = sessions == 0 || waited.compareTo(MAX_DRAIN) >= 0;
         if (drain.over && sessions > 0) {

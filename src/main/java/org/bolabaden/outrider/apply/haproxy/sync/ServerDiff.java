@@ -53,8 +53,8 @@ final class ServerDiff {
     static List<RuntimeApiCommand> difference(
             DesiredState desired, ActualState actual, ServerChangeConstraints constraints) {
         ServerDiff diff = new ServerDiff(actual, constraints);
-        desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
-        desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);
+        desired.pools().stream().filter(DesiredState.Pool::singlePrimary).forEach(diff::singlePrimary);
+        desired.pools().stream().filter(pool -> !pool.singlePrimary()).forEach(diff::pool);
         return Stream.of(diff.add, diff.change, diff.delete)
                 .flatMap(List::stream)
                 .toList();
@@ -68,23 +68,23 @@ final class ServerDiff {
      * @param out the commands that take servers out
      * @param last the commands that can wait
      */
-    private record Turns(
+    private record Phases(
             List<RuntimeApiCommand> prepare,
             List<RuntimeApiCommand> in,
             List<RuntimeApiCommand> out,
             List<RuntimeApiCommand> last) {}
 
     private void pool(DesiredState.Pool pool) {
-        Turns turns = new Turns(change, change, new ArrayList<>(), change);
-        servers(pool, turns);
-        change.addAll(turns.out);
+        Phases phases = new Phases(change, change, new ArrayList<>(), change);
+        servers(pool, phases);
+        change.addAll(phases.out);
     }
 
-    private void exclusive(DesiredState.Pool pool) {
-        Turns turns = new Turns(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        servers(pool, turns);
+    private void singlePrimary(DesiredState.Pool pool) {
+        Phases phases = new Phases(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        servers(pool, phases);
         Set<ServerRef> offered = SinglePrimaryBackends.offered(pool.servers());
-        List<ServerRef> leaving = turns.out.stream()
+        List<ServerRef> leaving = phases.out.stream()
                 .map(RuntimeApiCommand::server)
                 .filter(ref -> !offered.contains(ref))
                 .distinct()
@@ -93,11 +93,11 @@ final class ServerDiff {
                 .map(ServerRef::backend)
                 .distinct()
                 .forEach(backend -> change.add(new CountSessions(first(leaving, backend))));
-        change.addAll(turns.prepare);
-        change.addAll(turns.in);
-        change.addAll(turns.out);
+        change.addAll(phases.prepare);
+        change.addAll(phases.in);
+        change.addAll(phases.out);
         leaving.forEach(ref -> change.add(new ShutSessions(ref)));
-        change.addAll(turns.last);
+        change.addAll(phases.last);
     }
 
     private static ServerRef first(List<ServerRef> servers, String backend) {
@@ -107,61 +107,61 @@ final class ServerDiff {
                 .orElseThrow();
     }
 
-    private void servers(DesiredState.Pool pool, Turns turns) {
+    private void servers(DesiredState.Pool pool, Phases phases) {
         for (DesiredState.Server server : pool.servers()) {
             Optional<ServerState> now = actual.server(server.ref());
             if (now.isPresent()) {
-                change(server, now.get(), turns, pool);
+                change(server, now.get(), phases, pool);
             } else {
-                server.address().ifPresent(address -> add(server, address, turns, pool));
+                server.address().ifPresent(address -> add(server, address, phases, pool));
             }
         }
-        pool.unlisted().forEach((ref, weight) -> actual.server(ref).ifPresent(now -> weigh(weight, now, turns)));
+        pool.unlisted().forEach((ref, weight) -> actual.server(ref).ifPresent(now -> weigh(weight, now, phases)));
         for (ServerRef ref : pool.surplus()) {
-            actual.server(ref).ifPresent(now -> remove(now, turns.out, pool));
+            actual.server(ref).ifPresent(now -> remove(now, phases.out, pool));
         }
     }
 
-    private void add(DesiredState.Server server, InetAddress address, Turns turns, DesiredState.Pool pool) {
+    private void add(DesiredState.Server server, InetAddress address, Phases phases, DesiredState.Pool pool) {
         add.add(new AddServer(
                 server.ref(), address, server.port(), server.initialWeight(), server.backup(), ServerOptions.PLAIN));
-        turns.prepare.add(new EnableHealth(server.ref()));
+        phases.prepare.add(new EnableHealth(server.ref()));
         if (server.ready()) {
             if (!server.weight().equals(server.initialWeight())) {
-                turns.prepare.add(new SetWeight(server.ref(), server.weight()));
+                phases.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                HandWrittenBackendCommandPlanner.comeIn(server.ref(), turns.in);
+                HandWrittenBackendCommandPlanner.comeIn(server.ref(), phases.in);
             } else {
-                turns.in.add(new SetState(server.ref(), Admin.READY));
+                phases.in.add(new SetState(server.ref(), Admin.READY));
             }
         } else if (server.admin() == Admin.DRAIN) {
-            turns.in.add(new SetState(server.ref(), Admin.DRAIN));
+            phases.in.add(new SetState(server.ref(), Admin.DRAIN));
         }
     }
 
-    private void change(DesiredState.Server server, ServerState now, Turns turns, DesiredState.Pool pool) {
-        if (isListedAgain(server, now) && !pool.exclusive()) {
+    private void change(DesiredState.Server server, ServerState now, Phases phases, DesiredState.Pool pool) {
+        if (isListedAgain(server, now) && !pool.singlePrimary()) {
             return;
         }
         if (!pool.handWritten() || mayMove(server, now)) {
             server.address()
                     .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
-                    .ifPresent(address -> turns.prepare.add(new SetAddress(server.ref(), address, server.port())));
+                    .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
         }
         // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
                 && ServiceToHaproxyMapping.isOurs(server.ref().server())
                 && !pool.handWritten()) {
-            turns.prepare.add(new EnableHealth(server.ref()));
+            phases.prepare.add(new EnableHealth(server.ref()));
         }
         if (pool.handWritten() && !isRenderedPrimary(pool, now)) {
-            handWritten(server, now, turns, pool.exclusive());
+            handWritten(server, now, phases, pool.singlePrimary());
         } else if (server.ready()) {
-            ready(server, now, turns, pool);
+            ready(server, now, phases, pool);
         } else if (now.admin() != server.admin()) {
-            turns.out.add(new SetState(server.ref(), server.admin()));
+            phases.out.add(new SetState(server.ref(), server.admin()));
         }
     }
 
@@ -184,8 +184,8 @@ final class ServerDiff {
         if (now.port() != server.port()) {
             return false;
         }
-        if (constraints.touched().isRendered(now.ref())
-                || constraints.touched().userFiles().isOutriders(now.ref())) {
+        if (constraints.tracker().isRendered(now.ref())
+                || constraints.tracker().userFiles().isOutriders(now.ref())) {
             return true;
         }
         boolean passes = server.ready() && !server.options().servesUnproven();
@@ -194,41 +194,41 @@ final class ServerDiff {
 
     /** Returns true if a user's template leaves it to Outrider alone to tell the primary from its replicas. */
     private boolean isRenderedPrimary(DesiredState.Pool pool, ServerState now) {
-        return pool.exclusive()
-                && constraints.touched().isRendered(now.ref())
+        return pool.singlePrimary()
+                && constraints.tracker().isRendered(now.ref())
                 && (!now.checkConfigured() || constraints.onlyConnects().test(now));
     }
 
-    private void handWritten(DesiredState.Server server, ServerState now, Turns turns, boolean exclusive) {
-        HandWrittenBackendCommandPlanner handWritten = new HandWrittenBackendCommandPlanner(constraints, exclusive);
+    private void handWritten(DesiredState.Server server, ServerState now, Phases phases, boolean singlePrimary) {
+        HandWrittenBackendCommandPlanner handWritten = new HandWrittenBackendCommandPlanner(constraints, singlePrimary);
         if (server.ready()) {
-            handWritten.ready(server, now, turns.in);
-            weigh(server.weight(), now, turns);
+            handWritten.ready(server, now, phases.in);
+            weigh(server.weight(), now, phases);
             return;
         }
-        handWritten.out(server, now, turns.out);
-        if (!exclusive && server.weight().value() > 0) {
+        handWritten.out(server, now, phases.out);
+        if (!singlePrimary && server.weight().value() > 0) {
             // HAProxy's own check may bring it back at any time.
-            weigh(server.weight(), now, new Turns(turns.out, turns.out, turns.out, turns.out));
-        } else if (exclusive
+            weigh(server.weight(), now, new Phases(phases.out, phases.out, phases.out, phases.out));
+        } else if (singlePrimary
                 && server.admin() == Admin.MAINT
-                && constraints.touched().hasOurWeight(now)) {
-            turns.last.add(new SetFullWeight(now.ref(), true));
+                && constraints.tracker().hasOurWeight(now)) {
+            phases.last.add(new SetFullWeight(now.ref(), true));
         }
     }
 
-    private void weigh(Weight desired, ServerState now, Turns turns) {
-        if (!constraints.touched().hasForeignWeight(now)) {
-            weight(desired, now).ifPresent(desired.value() < now.weight() ? turns.out::add : turns.prepare::add);
+    private void weigh(Weight desired, ServerState now, Phases phases) {
+        if (!constraints.tracker().hasForeignWeight(now)) {
+            weight(desired, now).ifPresent(desired.value() < now.weight() ? phases.out::add : phases.prepare::add);
         }
     }
 
-    private void ready(DesiredState.Server server, ServerState now, Turns turns, DesiredState.Pool pool) {
+    private void ready(DesiredState.Server server, ServerState now, Phases phases, DesiredState.Pool pool) {
         boolean comesIn = now.admin() != Admin.READY;
-        boolean goesOut = server.weight().value() < now.weight() && !comesIn && !pool.exclusive();
-        weight(server.weight(), now).ifPresent(goesOut ? turns.out::add : turns.prepare::add);
+        boolean goesOut = server.weight().value() < now.weight() && !comesIn && !pool.singlePrimary();
+        weight(server.weight(), now).ifPresent(goesOut ? phases.out::add : phases.prepare::add);
         if (comesIn) {
-            turns.in.add(new SetState(server.ref(), Admin.READY));
+            phases.in.add(new SetState(server.ref(), Admin.READY));
         }
         // Find out whether HAProxy's own check keeps the server down, so that it may need forcing up. That applies to
         // ready and drained servers only: one that leaves maintenance starts as up.
@@ -238,7 +238,7 @@ final class ServerDiff {
                 && !pool.handWritten()
                 && !server.is(Order.SERVE_AS_IF_UP)
                 && constraints.mayForceUp().test(server.ref())) {
-            turns.last.add(new HealthUp(server.ref()));
+            phases.last.add(new HealthUp(server.ref()));
         }
     }
 
@@ -255,9 +255,9 @@ final class ServerDiff {
     private void remove(ServerState now, List<RuntimeApiCommand> out, DesiredState.Pool pool) {
         if (now.admin() == Admin.MAINT) {
             delete.add(new DeleteServer(now.ref()));
-        } else if (pool.exclusive() || constraints.drained().test(now.ref())) {
+        } else if (pool.singlePrimary() || constraints.drained().test(now.ref())) {
             out.add(new SetState(now.ref(), Admin.MAINT));
-            if (!pool.exclusive()) {
+            if (!pool.singlePrimary()) {
                 out.add(new ShutSessions(now.ref()));
             }
             delete.add(new DeleteServer(now.ref()));

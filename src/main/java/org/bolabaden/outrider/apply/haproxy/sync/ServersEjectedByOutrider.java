@@ -61,15 +61,15 @@ final class ServersEjectedByOutrider {
             Duration length = Duration.ofNanos(ended - began);
             Duration whole = whole(timing);
             if (needed) {
-                return !failed || whole.compareTo(timing.longestFall().plus(LAG)) < 0;
+                return !failed || whole.compareTo(timing.maxFall().plus(LAG)) < 0;
             }
             boolean passedAllAlong = !failed && length.toNanos() > 2 * HaproxyPollSchedule.FULL_PASS;
-            return passedAllAlong || whole.compareTo(timing.shortestFall()) < 0;
+            return passedAllAlong || whole.compareTo(timing.minFall()) < 0;
         }
     }
 
     /** Notes the servers that these commands take out. */
-    void sending(List<RuntimeApiCommand> commands, ActualState actual, HaproxyCheckTimings written, long now) {
+    void sending(List<RuntimeApiCommand> commands, ActualState actual, HaproxyCheckTimings timings, long now) {
         commands.stream()
                 .filter(command -> command instanceof RuntimeApiCommand.HealthDown)
                 .flatMap(command -> actual.server(command.server()).stream())
@@ -77,7 +77,7 @@ final class ServersEjectedByOutrider {
                 .map(ServerState::ref)
                 .forEach(ref -> {
                     outages.putIfAbsent(
-                            ref, new Outage(written.of(ref, actual), counted(ref, actual), now, now, true, false));
+                            ref, new Outage(timings.of(ref, actual), counted(ref, actual), now, now, true, false));
                     marks.remove(ref);
                 });
     }
@@ -91,7 +91,7 @@ final class ServersEjectedByOutrider {
     Set<ServerRef> ended(
             DesiredState desired,
             ActualState actual,
-            HaproxyCheckTimings written,
+            HaproxyCheckTimings timings,
             HealthCheckTypeDetector checks,
             long now) {
         if (outages.isEmpty()) {
@@ -133,7 +133,7 @@ final class ServersEjectedByOutrider {
                                 || actual.server(ref)
                                         .filter(checks::onlyConnect)
                                         .isPresent())
-                        && written.of(ref, actual)
+                        && timings.of(ref, actual)
                                 .filter(check -> outage.isUnconfirmed(check, needed))
                                 .isPresent()) {
                     ended.add(ref);
@@ -153,7 +153,7 @@ final class ServersEjectedByOutrider {
         return server.is(Order.SERVE_AS_IF_UP)
                 && server.options().leftToHaproxy()
                 && outage.check
-                        .filter(check -> outage.whole(check).compareTo(check.longestFall()) < 0)
+                        .filter(check -> outage.whole(check).compareTo(check.maxFall()) < 0)
                         .isPresent();
     }
 

@@ -67,8 +67,8 @@ record ServersInRotation(
             // Traefik chooses between the local container and the hop.
             return Served.AS_PLANNED;
         }
-        boolean neverMet = actual.isEmpty() && mapping.equals(ServiceToHaproxyMapping.NONE);
-        if (backend == null && !(alone && (neverMet || service.service().section() == RegistrySection.TCP))) {
+        boolean neverAnswered = actual.isEmpty() && mapping.equals(ServiceToHaproxyMapping.NONE);
+        if (backend == null && !(alone && (neverAnswered || service.service().section() == RegistrySection.TCP))) {
             return Served.AS_PLANNED;
         }
         if (backend == null && mayBeServedByAnother(service)) {
@@ -124,24 +124,24 @@ record ServersInRotation(
 
     private Set<ServerRef> chosen(ServicePlan service, String backend, ActualState actual) {
         // A server that was added a moment ago is in no statistics yet, so the plan tells whether it is a backup.
-        Set<ServerRef> standby = service.servers().stream()
+        Set<ServerRef> fallbacks = service.servers().stream()
                 .filter(server -> server.role() == Role.FALLBACK)
                 .flatMap(server ->
                         Stream.ofNullable(mapping.servers().get(server.backend().id())))
                 .filter(ref -> !actual.serverStats().containsKey(ref))
                 .collect(Collectors.toSet());
-        Set<ServerRef> chosen = chosen(backend, actual, standby);
-        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), actual, standby) : chosen;
+        Set<ServerRef> chosen = chosen(backend, actual, fallbacks);
+        return chosen.isEmpty() ? chosen(AuxiliaryBackendNames.edge(backend), actual, fallbacks) : chosen;
     }
 
     /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */
-    private Set<ServerRef> chosen(String backend, ActualState actual, Set<ServerRef> standby) {
+    private Set<ServerRef> chosen(String backend, ActualState actual, Set<ServerRef> fallbacks) {
         List<ServerState> active = new ArrayList<>();
         List<ServerState> backups = new ArrayList<>();
         byBackend.getOrDefault(backend, List.of()).forEach(server -> {
             ServerRef ref = server.ref();
             if (server.serving() && !server.stopping()) {
-                (standby.contains(ref) || actual.backup(ref) ? backups : active).add(server);
+                (fallbacks.contains(ref) || actual.backup(ref) ? backups : active).add(server);
             }
         });
         List<ServerState> chosen = active.isEmpty() ? backups : active;
@@ -175,7 +175,7 @@ record ServersInRotation(
             return out("missing", "HAProxy has no server for it");
         }
         if (state.inMaintenance()) {
-            return out("maint", ref + " is in maintenance in HAProxy" + state.whoSaidMaintenance());
+            return out("maint", ref + " is in maintenance in HAProxy" + state.maintenanceReason());
         }
         if (state.draining()) {
             return out("drain", ref + " is drained in HAProxy");
@@ -199,15 +199,15 @@ record ServersInRotation(
                 && row.filter(HealthCheckTypeDetector::passed).isPresent()) {
             return out("down", ref + " passes HAProxy's health check again, and returns after 'rise' passes in a row");
         }
-        String check = row.map(ProxyStats::checkSaid)
-                .filter(said -> !said.isEmpty())
-                .map(said -> ", its check says: " + said)
+        String check = row.map(ProxyStats::checkText)
+                .filter(text -> !text.isEmpty())
+                .map(text -> ", its check says: " + text)
                 .orElse("");
         // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
         String remedy = Optional.of(state)
                 .filter(down -> down.checkedDown() && !service.isFollowed())
-                .flatMap(down ->
-                        HealthCheckSuggestions.toSee(service, server.backend().check(), down, row))
+                .flatMap(down -> HealthCheckSuggestions.suggestion(
+                        service, server.backend().check(), down, row))
                 .map(text -> "; " + text)
                 .orElse("");
         return out(state.stopping() ? "stopping" : "down", "HAProxy itself has taken " + ref + " out" + check + remedy);

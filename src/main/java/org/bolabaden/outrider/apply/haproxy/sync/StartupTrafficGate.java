@@ -25,7 +25,7 @@ final class StartupTrafficGate {
      */
     void followed(Plan plan) throws IOException {
         if (plan.services().values().stream().anyMatch(one -> one.service().isAskedAfterBoot())) {
-            socket.say(END);
+            socket.request(END);
         }
     }
 }

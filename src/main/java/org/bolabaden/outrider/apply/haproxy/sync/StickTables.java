@@ -19,7 +19,7 @@ final class StickTables {
      */
     void read() throws IOException {
         if (any.isEmpty()) {
-            any = Optional.of(!socket.say("show table").isBlank());
+            any = Optional.of(!socket.request("show table").isBlank());
         }
     }
 

@@ -47,7 +47,7 @@ final class UndoOnExitCommands implements AutoCloseable {
     private final Ticker ticker;
     private @Nullable Armed armed;
     private long retryAt;
-    private long heardAt;
+    private long answeredAt;
 
     UndoOnExitCommands(RuntimeSocket socket, Ticker ticker) {
         this.socket = socket;
@@ -58,7 +58,7 @@ final class UndoOnExitCommands implements AutoCloseable {
     /** Leaves these commands with HAProxy in place of the earlier ones, and returns those that it cannot take. */
     List<RuntimeApiCommand> leave(List<RuntimeApiCommand> commands, ActualState actual) throws IOException {
         long now = ticker.nanos();
-        heardAt = now;
+        answeredAt = now;
         List<RuntimeApiCommand> fitting =
                 commands.isEmpty() ? commands : RuntimeSocket.pack(commands).getFirst();
         Armed last = armed;
@@ -113,7 +113,8 @@ final class UndoOnExitCommands implements AutoCloseable {
                     + commands.stream().map(RuntimeApiCommand::line).collect(Collectors.joining(";")));
             armed = new Armed(connection, session, commands, now);
         } catch (IOException failed) {
-            // Outrider goes on managing HAProxy. Until the next attempt, the status names the servers that would stay out.
+            // Outrider goes on managing HAProxy. Until the next attempt, the status names the servers that would stay
+            // out.
             connection.close();
             retryAt = now + TIMEOUT;
         }
@@ -131,8 +132,8 @@ final class UndoOnExitCommands implements AutoCloseable {
     private void withdraw(Armed last) throws IOException {
         // An id is an address in memory, which a client's session may have in a new worker.
         if (last.connection().isWaiting()
-                && socket.say("show sess " + last.session()).contains("frontend=GLOBAL")) {
-            socket.say("shutdown session " + last.session());
+                && socket.request("show sess " + last.session()).contains("frontend=GLOBAL")) {
+            socket.request("shutdown session " + last.session());
             last.connection().awaitEnd();
         }
         close();
@@ -140,7 +141,7 @@ final class UndoOnExitCommands implements AutoCloseable {
 
     /** Lets go of a HAProxy that has not answered for a while: one that stops gracefully waits for our connection. */
     void unanswered() {
-        if (ticker.nanos() - heardAt > TIMEOUT) {
+        if (ticker.nanos() - answeredAt > TIMEOUT) {
             close();
         }
     }

@@ -28,7 +28,7 @@ final class DryRunObservationAccumulator {
     private long retries;
     private ResponseTimes own = ResponseTimes.NONE;
     private ResponseTimes others = ResponseTimes.NONE;
-    private Observation figures;
+    private Observation observation;
 
     DryRunObservationAccumulator(String server, WithheldChange change, Instant began) {
         this.kind = change.action() == WithheldAction.WEIGHTS ? Finding.SLOW : Finding.UNCONFIRMED;
@@ -36,7 +36,7 @@ final class DryRunObservationAccumulator {
         this.change = change;
         this.lowest = change.weights();
         this.began = began.truncatedTo(ChronoUnit.MILLIS);
-        this.figures = at(began);
+        this.observation = at(began);
     }
 
     /** Adds what happened between two readings, which like the pool's servers are by {@code backend/server}. */
@@ -96,11 +96,11 @@ final class DryRunObservationAccumulator {
 
     /** Lets the figures include all that has been counted. */
     void extendTo(Instant now) {
-        figures = at(now);
+        observation = at(now);
     }
 
-    Observation figures() {
-        return figures;
+    Observation observation() {
+        return observation;
     }
 
     private Observation at(Instant now) {

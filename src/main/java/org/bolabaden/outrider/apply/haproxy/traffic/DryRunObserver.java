@@ -46,11 +46,12 @@ public final class DryRunObserver {
         Map<String, List<String>> pools = open.isEmpty()
                 ? Map.of()
                 : now.keySet().stream().collect(Collectors.groupingBy(Observation::backendOf));
-        Map.copyOf(open).forEach((server, one) -> {
+        Map.copyOf(open).forEach((server, accumulator) -> {
             if (now.containsKey(server)) {
-                one.count(earlier, now, pools.getOrDefault(Observation.backendOf(server), List.of()), threadGroups);
+                accumulator.count(
+                        earlier, now, pools.getOrDefault(Observation.backendOf(server), List.of()), threadGroups);
             } else {
-                end(one.figures().interrupted());
+                end(accumulator.observation().interrupted());
             }
         });
         now.forEach((server, counters) -> {
@@ -67,28 +68,29 @@ public final class DryRunObserver {
 
     /** Extends or ends the server's observation, and returns true if HAProxy has confirmed a removal. */
     private boolean follow(String server, boolean down, DryRunChanges withheld, Instant at) {
-        DryRunObservationAccumulator one = open.get(server);
-        if (one == null) {
+        DryRunObservationAccumulator accumulator = open.get(server);
+        if (accumulator == null) {
             return false;
         }
         Optional<WithheldChange> change = withheld.forFault(server);
-        boolean goesOn = change.filter(now -> now.action() == one.action()).isPresent();
-        if (one.figures().kind() == Finding.SLOW) {
+        boolean goesOn =
+                change.filter(now -> now.action() == accumulator.action()).isPresent();
+        if (accumulator.observation().kind() == Finding.SLOW) {
             if (goesOn) {
-                one.follow(change.orElseThrow());
-                one.extendTo(at);
+                accumulator.follow(change.orElseThrow());
+                accumulator.extendTo(at);
             }
             if (down
                     || (change.isPresent() && !goesOn)
-                    || at.isAfter(one.figures().until().plus(SPELL_GAP))) {
-                end(one.figures().as(Finding.SLOW, Progress.ENDED));
+                    || at.isAfter(accumulator.observation().until().plus(SPELL_GAP))) {
+                end(accumulator.observation().as(Finding.SLOW, Progress.ENDED));
             }
             return false;
         }
-        one.extendTo(at);
+        accumulator.extendTo(at);
         // A removal that changes its reason, as when a failing server dies, is still the same removal.
         if (down || change.filter(now -> now.action() != WithheldAction.WEIGHTS).isEmpty()) {
-            end(one.figures().as(down ? Finding.OUTAGE : Finding.UNCONFIRMED, Progress.ENDED));
+            end(accumulator.observation().as(down ? Finding.OUTAGE : Finding.UNCONFIRMED, Progress.ENDED));
         }
         return down;
     }
@@ -109,13 +111,14 @@ public final class DryRunObserver {
     /** Returns true if HAProxy may soon confirm a removal, so that a late reading would overstate Outrider's lead. */
     synchronized boolean awaitsConfirmation() {
         return open.values().stream()
-                .map(DryRunObservationAccumulator::figures)
-                .anyMatch(one -> one.kind() == Finding.UNCONFIRMED && one.seconds() < CONFIRMATION.toSeconds());
+                .map(DryRunObservationAccumulator::observation)
+                .anyMatch(observation ->
+                        observation.kind() == Finding.UNCONFIRMED && observation.seconds() < CONFIRMATION.toSeconds());
     }
 
     /** Returns the observations that have ended and are not stored yet, and then the ongoing ones. */
     public synchronized List<Observation> unstored() {
-        return Stream.concat(ended.stream(), open.values().stream().map(DryRunObservationAccumulator::figures))
+        return Stream.concat(ended.stream(), open.values().stream().map(DryRunObservationAccumulator::observation))
                 .toList();
     }
 

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Counts the requests that HAProxy takes from clients, by service and across its workers. It works from the reconcile loop's
- * readings, when it is asked.
+ * Counts the requests that HAProxy takes from clients, by service and across its workers. It works from the reconcile
+ * loop's readings, when it is asked.
  *
  * <p>Two kinds of backend are left out, because another node or another proxy counts their requests: those of the hop,
  * and a service's {@code :local}, which serves the peers and their checks.
@@ -33,7 +33,7 @@ public final class HaproxyRequestCounter {
     private static final long SECOND = 1_000_000_000;
 
     private final RuntimeSocket socket;
-    private final HaproxyReconcileLoop applier;
+    private final HaproxyReconcileLoop reconcileLoop;
     private final long started = System.nanoTime();
 
     // The fields from here on are guarded by this object's lock.
@@ -51,9 +51,9 @@ public final class HaproxyRequestCounter {
      */
     public record OfService(RequestCounts grown, boolean http, long sessions) {}
 
-    public HaproxyRequestCounter(RuntimeSocket socket, HaproxyReconcileLoop applier) {
+    public HaproxyRequestCounter(RuntimeSocket socket, HaproxyReconcileLoop reconcileLoop) {
         this.socket = socket;
-        this.applier = applier;
+        this.reconcileLoop = reconcileLoop;
     }
 
     /** Reads HAProxy's counters now, unless that was just done. Blocks for a second at most. */
@@ -71,7 +71,7 @@ public final class HaproxyRequestCounter {
 
     /** Reads HAProxy's counters now, if it answered last time. Blocks for a second at most. */
     void read() {
-        if (applier.reading().statistics().isEmpty()) {
+        if (reconcileLoop.reading().statistics().isEmpty()) {
             return;
         }
         try {
@@ -85,7 +85,7 @@ public final class HaproxyRequestCounter {
     }
 
     private synchronized void see(WorkerInfo now, Collection<ProxyStats> backends, long readAt) {
-        applier.reading().takeFirst().ifPresent(this::see);
+        reconcileLoop.reading().takeFirst().ifPresent(this::see);
         if (readAt - lastReadAt <= 0) {
             return;
         }
@@ -111,8 +111,8 @@ public final class HaproxyRequestCounter {
 
     /** Returns the services that HAProxy has, each with its growth since the last call; none while it is silent. */
     public synchronized Map<ServiceName, OfService> take() {
-        applier.reading().takeReplaced().ifPresent(this::see);
-        Optional<HaproxyStats> last = applier.reading().statistics();
+        reconcileLoop.reading().takeReplaced().ifPresent(this::see);
+        Optional<HaproxyStats> last = reconcileLoop.reading().statistics();
         if (last.isEmpty()) {
             return Map.of();
         }

@@ -38,14 +38,14 @@ public final class PassiveChecks implements Stage {
     private static final long MAX_PAUSE = Duration.ofSeconds(2).toNanos();
     private static final int SHARE = 100;
     private static final int SHARE_WHILE_TIMING = 10;
-    private static final Duration MAX_TURN = Duration.ofMinutes(1);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(1);
     private static final Duration LAST_READING = Duration.ofSeconds(2);
 
     private final ServerCountersReader reader;
-    private final HaproxyReconcileLoop applier;
+    private final HaproxyReconcileLoop reconcileLoop;
     private final TrafficCountersListener listener;
     private final BackendResponseCounter responses;
-    private final TriggeredHealthCheckRateLimiter limit = new TriggeredHealthCheckRateLimiter();
+    private final TriggeredHealthCheckRateLimiter rateLimiter = new TriggeredHealthCheckRateLimiter();
     private final DryRunObserver observer = new DryRunObserver();
     private final PeriodicWorker worker;
     private Map<String, ServerCounters> before = Map.of();
@@ -56,71 +56,77 @@ public final class PassiveChecks implements Stage {
     /**
      * Creates the passive checks of HAProxy's counters; {@link #start()} begins the work.
      *
-     * @param applier knows whether HAProxy answers, and which backend each server stands for
+     * @param reconcileLoop knows whether HAProxy answers, and which backend each server stands for
      */
     public PassiveChecks(
-            RuntimeSocket socket, HaproxyReconcileLoop applier, TrafficCountersListener listener, EventSink events) {
+            RuntimeSocket socket,
+            HaproxyReconcileLoop reconcileLoop,
+            TrafficCountersListener listener,
+            EventSink events) {
         this.reader = new ServerCountersReader(socket);
-        this.applier = applier;
+        this.reconcileLoop = reconcileLoop;
         this.listener = listener;
         this.responses = new BackendResponseCounter(listener);
         this.worker = new PeriodicWorker(
                 "haproxy-passive-checks",
-                MAX_TURN,
+                MAX_ITERATION,
                 Duration.ofNanos(MAX_PAUSE),
                 LAST_READING,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("haproxy_traffic_fault").reason(bug.toString())));
     }
 
-    private Duration turn() {
+    private Duration iterate() {
         long began = System.nanoTime();
         Map<String, ServerCounters> earlier = before;
         Optional<WorkerInfo> answering = Optional.empty();
-        Optional<DryRunChanges> withheld = applier.withheld().map(DryRunCommandReporter::changes);
+        Optional<DryRunChanges> withheld = reconcileLoop.withheld().map(DryRunCommandReporter::changes);
         try {
-            answering = look(began);
+            answering = poll(began);
         } catch (IOException gone) {
-            applier.workerWatch().failed(gone);
-            // The reconcile loop reports the outage. The old counters are dropped, since the next worker starts its own.
+            reconcileLoop.pidTracker().failed(gone);
+            // The reconcile loop reports the outage. The old counters are dropped, since the next worker starts its
+            // own.
             before = Map.of();
         }
         long took = System.nanoTime() - began;
         responses.read(
                 earlier,
                 before,
-                applier.reading().bound(),
+                reconcileLoop.reading().bound(),
                 reader.threadGroups(),
                 Instant.now().minusNanos(took));
         withheld.ifPresent(changes -> observer.read(changes, earlier, before, reader.threadGroups(), Instant.now()));
         unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
-        // One reading that meets a garbage collection would otherwise make the reconcile loop ask for the worker itself.
+        // One reading that meets a garbage collection would otherwise make the reconcile loop ask for the worker
+        // itself.
         long quicker = Math.min(took, tookBefore);
         tookBefore = took;
         int share = observer.awaitsConfirmation() ? SHARE_WHILE_TIMING : SHARE;
         pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? MIN_PAUSE : IDLE_PAUSE, MAX_PAUSE);
-        applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
+        reconcileLoop.pidTracker().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? TimerCoalescer.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
 
-    private Optional<WorkerInfo> look(long now) throws IOException {
-        Map<String, BackendId> bound = applier.reading().bound();
+    private Optional<WorkerInfo> poll(long now) throws IOException {
+        Map<String, BackendId> bound = reconcileLoop.reading().bound();
         if (bound.isEmpty()) {
             before = Map.of();
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<CombinedPoll.Order> order = applier.sharedReading().dueBy(now + pause / 2);
+        Optional<CombinedPoll.Order> order = reconcileLoop.combinedPoll().dueBy(now + pause / 2);
         before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);
             if (then != null && backend != null) {
-                limit.worthACheck(backend, then, counters, now)
+                rateLimiter
+                        .worthACheck(backend, then, counters, now)
                         .ifPresent(signal -> listener.suspected(backend, signal));
             }
         });
-        limit.forget(now);
+        rateLimiter.forget(now);
         return reader.worker();
     }
 

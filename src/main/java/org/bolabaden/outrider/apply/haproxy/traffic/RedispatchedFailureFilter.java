@@ -26,7 +26,7 @@ final class RedispatchedFailureFilter {
     // A server with under a fifth of its peer's weight cannot cause that share. Its errors count again once most
     // requests fail.
     private static final int LITTLE_WEIGHT = 5;
-    private static final double MAX = 0.5;
+    private static final double MAX_FAILED_SHARE = 0.5;
 
     private final Map<String, Instant> redispatchedAt = new HashMap<>();
     private final Map<String, Double> failedShares = new HashMap<>();
@@ -69,7 +69,7 @@ final class RedispatchedFailureFilter {
     }
 
     private static Optional<Excuse> excuse(long weight, long peersWeight, double failedShare) {
-        if (failedShare >= (LITTLE_WEIGHT * weight < peersWeight ? MAX : USUAL_SHARE)) {
+        if (failedShare >= (LITTLE_WEIGHT * weight < peersWeight ? MAX_FAILED_SHARE : USUAL_SHARE)) {
             return Optional.empty();
         }
         // Servers of similar weight get a similar share of these requests, so their latencies stay comparable.

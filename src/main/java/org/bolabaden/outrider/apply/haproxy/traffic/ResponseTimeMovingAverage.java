@@ -6,8 +6,8 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
  * HAProxy's {@code rtime} of a server: the mean time until a response's headers. So neither a WebSocket nor a download
  * counts with its length. Pure.
  *
- * <p>The mean slides over 512 responses, which is far too slow to adjust weights by. But each response moves it by a known
- * formula, so two readings tell how long the responses between them took.
+ * <p>The mean slides over 512 responses, which is far too slow to adjust weights by. But each response moves it by a
+ * known formula, so two readings tell how long the responses between them took.
  *
  * @param rejections the responses with a status of 4xx
  */

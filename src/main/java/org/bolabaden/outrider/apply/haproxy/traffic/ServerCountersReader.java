@@ -70,7 +70,7 @@ final class ServerCountersReader {
         long askedAt = System.nanoTime();
         List<List<String>> responses = ActualState.ask(socket);
         last = ServerCounters.parse(statistics(responses));
-        order.deliver(new CombinedPoll.Answers(responses, askedAt));
+        order.deliver(new CombinedPoll.Responses(responses, askedAt));
         return last;
     }
 

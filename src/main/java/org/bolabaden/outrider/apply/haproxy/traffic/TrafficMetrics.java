@@ -20,9 +20,9 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
  * {@code outrider_upstream_errors_total{kind}}, {@code outrider_upstream_sessions},
  * {@code outrider_upstream_connect_seconds} and {@code outrider_upstream_response_seconds} of a backend.
  *
- * <p>Written at a scrape from what the reconcile loop read last, which it does every two seconds anyway: a scrape neither asks
- * HAProxy nor waits. Counters are HAProxy's own and begin at 0 with each worker. A server that is not in the plan has
- * no series, and there are no series while HAProxy does not answer.
+ * <p>Written at a scrape from what the reconcile loop read last, which it does every two seconds anyway: a scrape
+ * neither asks HAProxy nor waits. Counters are HAProxy's own and begin at 0 with each worker. A server that is not in
+ * the plan has no series, and there are no series while HAProxy does not answer.
  *
  * @param statistics what the reconcile loop read last
  * @param plan the present plan, whose services are written
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.observe.PrometheusLabelSet;
 public record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Supplier<Plan> plan, LongSupplier nanoTime)
         implements MetricsWriter.Source {
     // A reading this old is dropped: five readings were missed, so the reconcile loop is stuck.
-    private static final long OLDEST = Duration.ofSeconds(10).toNanos();
+    private static final long MAX_AGE = Duration.ofSeconds(10).toNanos();
     private static final double MILLIS = 1e3;
 
     /** The labels and traffic counters of one service or backend. */
@@ -43,7 +43,7 @@ public record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Suppli
 
     @Override
     public void write(MetricsWriter out) {
-        Optional<HaproxyStats> read = statistics.get().filter(found -> nanoTime.getAsLong() - found.readAt() < OLDEST);
+        Optional<HaproxyStats> read = statistics.get().filter(found -> nanoTime.getAsLong() - found.readAt() < MAX_AGE);
         if (read.isPresent()) {
             write(out, read.get());
         }

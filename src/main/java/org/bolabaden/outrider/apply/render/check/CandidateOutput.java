@@ -21,10 +21,10 @@ public record CandidateOutput(Template template, Path file, String text) {
      * Replaces the candidates' temporary paths in the errors by the outputs' paths, which are stable and known to the
      * operator.
      */
-    public static List<String> settledPlaces(List<String> problems, List<CandidateOutput> candidates) {
-        return problems.stream()
-                .map(problem -> {
-                    String settled = problem;
+    public static List<String> settledPlaces(List<String> errors, List<CandidateOutput> candidates) {
+        return errors.stream()
+                .map(error -> {
+                    String settled = error;
                     for (CandidateOutput candidate : candidates) {
                         settled = settled.replace(
                                 candidate.file().toString(),

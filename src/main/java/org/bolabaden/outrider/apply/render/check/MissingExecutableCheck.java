@@ -23,9 +23,9 @@ public final class MissingExecutableCheck {
     public static List<String> of(List<Template> templates, String path) {
         List<String> lines = new ArrayList<>();
         for (Template template : templates) {
-            look("validate", template, template.validate(), path).ifPresent(lines::add);
+            check("validate", template, template.validate(), path).ifPresent(lines::add);
             if (ProxyKind.of(template) != ProxyKind.TRAEFIK) {
-                look("reload", template, template.reload(), path).ifPresent(lines::add);
+                check("reload", template, template.reload(), path).ifPresent(lines::add);
             }
         }
         return List.copyOf(lines);
@@ -46,7 +46,7 @@ public final class MissingExecutableCheck {
                 .toList();
     }
 
-    private static Optional<String> look(String key, Template template, List<String> command, String path) {
+    private static Optional<String> check(String key, Template template, List<String> command, String path) {
         return command.isEmpty() || isHere(command.getFirst(), path)
                 ? Optional.empty()
                 : Optional.of("the " + key + " program of " + template.output() + " is not on this machine: '"

@@ -14,7 +14,7 @@ public interface OutputCheck {
      *
      * @return one line for the user for each error, with its place in the output if that is known; empty if all pass
      */
-    List<String> problems(List<CandidateOutput> candidates);
+    List<String> errors(List<CandidateOutput> candidates);
 
     /**
      * Returns the named definitions that a file has and its replacement lacks, in the file's order, such as
@@ -29,7 +29,7 @@ public interface OutputCheck {
      * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
      * user's own sections.
      */
-    default TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
+    default TemplateModel complete(TemplateModel model, PreviousOutput previous) {
         return model;
     }
 

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 /**
  * Runs the user's {@code validate} command on a candidate.
  *
- * @param limit the time after which the command is killed
+ * @param timeout the time after which the command is killed
  */
-public record ValidateCommand(ProcessRunner runner, Duration limit) {
+public record ValidateCommand(ProcessRunner runner, Duration timeout) {
     /** Starts the command on a thread of its own. The candidate's file must stay until the result is there. */
     public CompletableFuture<ValidateResult> begin(CandidateOutput candidate) {
         if (candidate.template().validate().isEmpty()) {
@@ -32,13 +32,12 @@ public record ValidateCommand(ProcessRunner runner, Duration limit) {
                 "OUTRIDER_CANDIDATE", candidate.file().toString(),
                 "OUTRIDER_OUTPUT", template.output().toString());
         String name = "validate (" + MissingExecutableCheck.program(template.validate()) + ")";
-        return switch (runner.run(words(template, candidate.file()), environment, limit)) {
+        return switch (runner.run(words(template, candidate.file()), environment, timeout)) {
             case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> new ValidateResult.Passed();
             case ProcessRunner.Result.Ended ended ->
-                new ValidateResult.Refused(
-                        problemLines(name + " ended with " + ended.exit(), ended.output(), candidate));
+                new ValidateResult.Refused(errorLines(name + " ended with " + ended.exit(), ended.output(), candidate));
             case ProcessRunner.Result.TimedOut late ->
-                new ValidateResult.Hung(problemLines(
+                new ValidateResult.Hung(errorLines(
                         name + " did not end within " + late.limit().toMillis() / 1e3 + " s and was killed",
                         late.output(),
                         candidate));
@@ -70,7 +69,7 @@ public record ValidateCommand(ProcessRunner runner, Duration limit) {
         return words;
     }
 
-    private static List<String> problemLines(String how, String output, CandidateOutput candidate) {
+    private static List<String> errorLines(String how, String output, CandidateOutput candidate) {
         // The command may print the line that it refuses, so secrets are hidden from the readers of the status.
         ProgramOutputRedactor redactor = ProgramOutputRedactor.about(candidate.text());
         List<String> lines = new ArrayList<>(List.of(how));

@@ -10,16 +10,16 @@ public sealed interface ValidateResult {
     /**
      * The command refused the candidate.
      *
-     * @param problems one line for each error
+     * @param errors one line for each error
      */
-    record Refused(List<String> problems) implements ValidateResult {}
+    record Refused(List<String> errors) implements ValidateResult {}
 
     /**
      * The command was killed at its time limit, which says more about the command than about the candidate.
      *
-     * @param problems the lines that describe it
+     * @param errors the lines that describe it
      */
-    record Hung(List<String> problems) implements ValidateResult {}
+    record Hung(List<String> errors) implements ValidateResult {}
 
     /** Outrider is stopping, so the command's result is unknown. */
     record Unknown() implements ValidateResult {}

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 final class IncludedTemplateFiles implements TemplateLocator {
     private final String input;
     private final Path root;
-    private final Set<Path> looked = new LinkedHashSet<>();
+    private final Set<Path> searched = new LinkedHashSet<>();
 
     /**
      * Creates the locator for a template, whose directory is the root. A built-in template has no directory and
@@ -57,7 +57,7 @@ final class IncludedTemplateFiles implements TemplateLocator {
         }
         for (String candidate : List.of(name, name + ending(from))) {
             Path file = directory.resolve(candidate).normalize();
-            looked.add(file);
+            searched.add(file);
             if (Files.isRegularFile(file)) {
                 requireInside(directory, file, name);
                 return root.relativize(file).toString();
@@ -92,7 +92,7 @@ final class IncludedTemplateFiles implements TemplateLocator {
                         + " is a symlink that points outside " + directory);
             }
         } catch (IOException gone) {
-            throw new TemplateException("'" + name + "' cannot be included: " + ErrorText.words(gone));
+            throw new TemplateException("'" + name + "' cannot be included: " + ErrorText.reason(gone));
         }
     }
 
@@ -100,8 +100,8 @@ final class IncludedTemplateFiles implements TemplateLocator {
      * Returns all files that were looked for so far, including missing ones. A change of any of them changes the
      * template.
      */
-    Set<Path> looked() {
-        return Set.copyOf(looked);
+    Set<Path> searched() {
+        return Set.copyOf(searched);
     }
 
     @Override

@@ -73,7 +73,7 @@ record LoopSection(
             } else if (kept.isPresent() && element.value() instanceof HopRouter route) {
                 text.append(kept.get().of(origin.getLine(), route, () -> textOf(context, element)));
             } else {
-                text.add(round(context, element));
+                text.add(iteration(context, element));
             }
         }
         return text;
@@ -81,11 +81,11 @@ record LoopSection(
 
     private static String textOf(SectionResolutionContext context, Element element) {
         StringBuilder text = new StringBuilder();
-        round(context, element).process(text::append);
+        iteration(context, element).process(text::append);
         return text.toString();
     }
 
-    private static ResultNode round(SectionResolutionContext context, Element element) {
+    private static ResultNode iteration(SectionResolutionContext context, Element element) {
         return RenderLimitTracker.now(
                 context.execute(context.resolutionContext().createChild(element, null)));
     }

@@ -57,7 +57,7 @@ final class ParsedTemplate {
 
     /** Returns the files that the template has included, and those that it did not find. */
     Set<Path> included() {
-        return files.looked();
+        return files.searched();
     }
 
     private Engine engine(RenderLimits limits, Optional<PerServiceRenderedTextCache> kept) {

@@ -17,11 +17,11 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  * user's template.
  */
 public final class PerServiceRenderedTextCache {
-    private final KeyedMemoizer<Place, String> texts = new KeyedMemoizer<>();
+    private final KeyedMemoizer<Key, String> texts = new KeyedMemoizer<>();
     private Optional<ParsedTemplate> template = Optional.empty();
 
     /** The cache key: a service, and the template's line at which the loop begins. */
-    private record Place(int line, String service) {}
+    private record Key(int line, String service) {}
 
     /** Begins a rendering. Texts that the last rendering did not use are forgotten. */
     void begin(TemplateModel model) {
@@ -40,12 +40,12 @@ public final class PerServiceRenderedTextCache {
      * rendering.
      */
     String of(int line, ServiceModel service, Supplier<String> render) {
-        return texts.of(new Place(line, service.name()), service, render);
+        return texts.of(new Key(line, service.name()), service, render);
     }
 
     /** Returns the same for the routers of a discovered route. */
     String of(int line, HopRouter route, Supplier<String> render) {
-        return texts.of(new Place(line, route.name()), route, render);
+        return texts.of(new Key(line, route.name()), route, render);
     }
 
     /** Returns the template whose loops use this cache, if it was kept. */

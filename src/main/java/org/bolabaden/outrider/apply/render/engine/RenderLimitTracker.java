@@ -17,42 +17,42 @@ import org.bolabaden.outrider.support.time.Deadline;
  *
  * <p>Qute cannot be stopped from outside. It evaluates on the caller's thread, where its timeout does not apply. It
  * also keeps a node for every piece of text until all is evaluated, so a counting consumer comes too late. Therefore
- * the sections that can multiply work (loops, includes, evaluated texts) call this tracker at every step, and turn their
- * nodes into text at once.
+ * the sections that can multiply work (loops, includes, evaluated texts) call this tracker at every step, and turn
+ * their nodes into text at once.
  */
 final class RenderLimitTracker {
     // Includes are limited in depth, because each level takes stack frames and a template must not overflow the stack.
-    private static final int DEEPEST = 32;
+    private static final int MAX_DEPTH = 32;
 
     private final RenderLimits limits;
     private long start = ThreadCpuTime.nanos();
-    private Deadline nextLook;
+    private Deadline nextCheck;
     private long held;
     private long made;
     private int depth;
 
     RenderLimitTracker(RenderLimits limits) {
         this.limits = limits;
-        this.nextLook = Deadline.after(limits.time());
+        this.nextCheck = Deadline.after(limits.time());
     }
 
     /** Begins another rendering, which has the whole limits again. */
     void renew() {
         start = ThreadCpuTime.nanos();
-        nextLook = Deadline.after(limits.time());
+        nextCheck = Deadline.after(limits.time());
         held = 0;
         made = 0;
     }
 
     /** Counts one step of the rendering, and throws if its time is used up. */
     void step(Origin at) {
-        if (!nextLook.hasPassed()) {
+        if (!nextCheck.hasPassed()) {
             return;
         }
         // Reading CPU time is costly, so read it again only when the remaining time has passed on the wall clock. The
         // thread cannot use up its CPU time sooner.
         Duration left = limits.time().minusNanos(ThreadCpuTime.nanos() - start);
-        nextLook = Deadline.after(left);
+        nextCheck = Deadline.after(left);
         if (!left.isPositive()) {
             throw new RenderLimitException(
                     at, "rendering takes longer than " + limits.seconds() + ", the limit; check the template's loops");
@@ -62,9 +62,10 @@ final class RenderLimitTracker {
     /** Evaluates a section that contains another template, and returns its text. */
     ResultNode nested(Origin at, Supplier<CompletionStage<ResultNode>> section) {
         step(at);
-        if (depth == DEEPEST) {
+        if (depth == MAX_DEPTH) {
             throw new RenderLimitException(
-                    at, "templates include each other more than " + DEEPEST + " levels deep; does one include itself?");
+                    at,
+                    "templates include each other more than " + MAX_DEPTH + " levels deep; does one include itself?");
         }
         depth++;
         try {

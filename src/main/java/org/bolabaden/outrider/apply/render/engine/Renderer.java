@@ -140,7 +140,7 @@ public final class Renderer {
         } catch (CharacterCodingException binary) {
             throw new TemplateException(input + ": is not text in UTF-8, expected a template");
         } catch (IOException unreadable) {
-            throw new TemplateException(input + ": cannot be read: " + ErrorText.words(unreadable));
+            throw new TemplateException(input + ": cannot be read: " + ErrorText.reason(unreadable));
         }
     }
 

@@ -9,10 +9,10 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 /**
  * Turns Qute's errors into messages in the terms of a template's author.
  *
- * @param said hides the template's secrets, since Qute repeats parts of the template
+ * @param redactor hides the template's secrets, since Qute repeats parts of the template
  */
 record TemplateErrorText(
-        IncludedTemplateFiles files, UndefinedTemplateVariableTracker misses, ProgramOutputRedactor said) {
+        IncludedTemplateFiles files, UndefinedTemplateVariableTracker misses, ProgramOutputRedactor redactor) {
     private static final int MAX = 600;
     private static final Pattern QUTES_PLACE =
             Pattern.compile("^(?:Rendering|Parser) error(?: in template \\[[^]]*])?(?: line \\d+)?: ?");
@@ -38,7 +38,7 @@ record TemplateErrorText(
             runaway |= next instanceof RenderLimitException || next instanceof VirtualMachineError;
         }
         return new TemplateException(
-                origin.map(this::place).orElse(input + ": ") + PrintableText.line(said.shown(describe(cause)), MAX),
+                origin.map(this::place).orElse(input + ": ") + PrintableText.line(redactor.shown(describe(cause)), MAX),
                 runaway);
     }
 
@@ -56,7 +56,7 @@ record TemplateErrorText(
             case StackOverflowError deep -> "its expressions or sections are nested too deep";
             case io.quarkus.qute.TemplateException error
             when error.getCodeName().equals(Optional.of("EVALUATOR_PROPERTY_NOT_FOUND")) ->
-                misses.words(String.valueOf(error.getArguments().get("expression")));
+                misses.message(String.valueOf(error.getArguments().get("expression")));
             default -> {
                 String text = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
                 String line = text.replaceAll("\\s+", " ").strip();

@@ -53,7 +53,7 @@ final class UndefinedTemplateVariableTracker implements ValueResolver {
      *
      * @param expression the expression in which the name stands
      */
-    String words(String expression) {
+    String message(String expression) {
         Object base = bases.isEmpty() ? null : bases.getLast();
         String place = " in {" + expression + "}";
         if (base == null) {

@@ -47,7 +47,7 @@ record CatchAllHostFilter(boolean any, String except) {
         return Stream.concat(
                         plan.services().values().stream()
                                 .flatMap(one -> one.service().route().stream())
-                                .filter(route -> route.variants().stream()
+                                .filter(route -> route.routers().stream()
                                         .anyMatch(router -> router.scheme() == EntryPointScheme.HTTPS
                                                 && !router.tlsOptions()
                                                         .orElse(at.options())

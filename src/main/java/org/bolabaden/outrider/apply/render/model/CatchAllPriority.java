@@ -20,7 +20,7 @@ final class CatchAllPriority {
     static int of(RouterCoexistenceRules routers, Plan plan) {
         IntStream passing = plan.services().values().stream()
                 .flatMap(service -> service.service().route().stream())
-                .flatMap(route -> route.variants().stream())
+                .flatMap(route -> route.routers().stream())
                 .mapToInt(HopRouterSettings::priority);
         IntStream refusing = plan.hopConfig().closed().stream().mapToInt(HopConfig.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives templates what depends on the site settings (hosts, paths, access control and so on) of all services together, such as
- * the order of HAProxy's routing rules.
+ * Gives templates what depends on the site settings (hosts, paths, access control and so on) of all services together,
+ * such as the order of HAProxy's routing rules.
  */
 @RegisterForReflection
 public record CombinedSiteRoutingRules(List<ServiceModel> http, List<ServiceModel> tcp) {
@@ -33,7 +33,9 @@ public record CombinedSiteRoutingRules(List<ServiceModel> http, List<ServiceMode
                 .toList();
     }
 
-    /** The ACL conditions for requests that would bypass a path's access control by spelling the path in another case. */
+    /**
+     * The ACL conditions for requests that would bypass a path's access control by spelling the path in another case.
+     */
     public List<String> disguisedPaths() {
         return HaproxyRoute.of(http)
                 .map(HaproxyRoute::disguised)
@@ -50,7 +52,7 @@ public record CombinedSiteRoutingRules(List<ServiceModel> http, List<ServiceMode
     public boolean anyForwardAuth() {
         return http.stream()
                 .flatMap(service -> service.site().haproxy().rules().stream())
-                .anyMatch(rule -> rule.startsWith(HaproxySiteRules.ASK));
+                .anyMatch(rule -> rule.startsWith(HaproxySiteRules.FORWARD_AUTH));
     }
 
     /** Whether a service is served over plain HTTP too. */

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 /** Translates a {@link Site} into HAProxy's rules, in the same order as {@link TraefikSiteMiddlewares} does. Pure. */
 final class HaproxySiteRules {
     /** The action of the script that asks the server of {@code forward_auth}. */
-    static final String ASK = "http-request lua.outrider-auth ";
+    static final String FORWARD_AUTH = "http-request lua.outrider-auth ";
 
     // This many bytes of a body fit into HAProxy's buffer beside any headers.
     private static final long COUNTED_BYTES = 4_096;
@@ -42,16 +42,16 @@ final class HaproxySiteRules {
         }
         site.access().rate().ifPresent(builder::limit);
         Redirect.of(site).forEach(builder::redirect);
-        site.access().users().ifPresent(file -> builder.login(users));
-        site.access().forward().ifPresent(builder::ask);
+        site.access().users().ifPresent(file -> builder.basicAuth(users));
+        site.access().forward().ifPresent(builder::forwardAuth);
         site.access().maxBody().ifPresent(builder::bound);
         builder.change();
-        site.errorPages().forEach(builder::answerWith);
+        site.errorPages().forEach(builder::errorPage);
         if (!cookie.isEmpty()) {
             builder.rules.add("cookie " + cookie + " insert indirect nocache httponly");
         }
         String options =
-                switch (service.wire().proxyProtocol()) {
+                switch (service.protocol().proxyProtocol()) {
                     case 1 -> " send-proxy";
                     case 2 -> " send-proxy-v2";
                     default -> "";
@@ -74,7 +74,7 @@ final class HaproxySiteRules {
         }
     }
 
-    private void answerWith(Path page) {
+    private void errorPage(Path page) {
         String file = String.valueOf(page.getFileName());
         rules.add("http-error status " + file.substring(0, 3)
                 + (file.endsWith(".http") ? " errorfile " : " content-type 'text/html; charset=utf-8' file ")
@@ -115,7 +115,7 @@ final class HaproxySiteRules {
         rules.add("http-request redirect code 308 location " + to + " if " + when);
     }
 
-    private void login(BasicAuthFile users) {
+    private void basicAuth(BasicAuthFile users) {
         StringBuilder list = new StringBuilder("userlist outrider:" + name);
         users.hashes()
                 .forEach((user, hash) -> list.append("\n  user ")
@@ -126,9 +126,10 @@ final class HaproxySiteRules {
         rules.add("http-request auth realm " + name + " if !{ http_auth(outrider:" + name + ") }");
     }
 
-    private void ask(Site.ForwardAuth auth) {
+    private void forwardAuth(Site.ForwardAuth auth) {
         remove(auth.headers());
-        rules.add(ASK + ProxyConfigQuoting.haproxy(auth.url().toString()) + " ," + String.join(",", auth.headers()));
+        rules.add(FORWARD_AUTH + ProxyConfigQuoting.haproxy(auth.url().toString()) + " ,"
+                + String.join(",", auth.headers()));
         rules.add("http-request use-service lua.outrider-refusal if { var(txn.refused) -m bool }");
         // HAProxy goes on after a script has failed, so a request without the script's approval is denied.
         rules.add("http-request deny deny_status 500 if !{ var(txn.admitted) -m bool }");

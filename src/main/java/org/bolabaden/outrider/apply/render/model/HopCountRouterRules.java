@@ -21,8 +21,9 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * writes into the headers.
  *
  * <p>A hop counts only if the request {@linkplain #fromNode looks like a node's}. That test is wide, so that a node
- * with a mark that is not known yet still meets the limit of hops and the access control. To pass it gains a client nothing but
- * a refusal: the one thing that a hop opens, a container that is passed over, takes a known mark ({@link #forged}).
+ * with a mark that is not known yet still meets the limit of hops and the access control. To pass it gains a client
+ * nothing but a refusal: the one thing that a hop opens, a container that is passed over, takes a known mark
+ * ({@link #forged}).
  *
  * @param rule the route's own rule
  * @param except rules of requests that belong to other routes
@@ -84,7 +85,7 @@ public record HopCountRouterRules(
      * left, and get 418.
      */
     private Optional<String> handedOver() {
-        return inTurn.map(mark -> "(" + header(HopHeaders.MARK, mark.header())
+        return inTurn.map(mark -> "(" + header(HopHeaders.SECRET, mark.header())
                 + (peers.isEmpty() ? "" : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
                 + ")");
     }
@@ -106,7 +107,7 @@ public record HopCountRouterRules(
         }
         return last() + " && !"
                 + any(Stream.concat(
-                        marks.all().stream().map(mark -> header(HopHeaders.MARK, mark.header())), fromPeers()));
+                        marks.all().stream().map(mark -> header(HopHeaders.SECRET, mark.header())), fromPeers()));
     }
 
     /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
@@ -146,7 +147,7 @@ public record HopCountRouterRules(
         String tags = marks.all().stream().map(HopSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
-                        "HeaderRegexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)",
+                        "HeaderRegexp(`" + HopHeaders.SECRET + "`, `^" + HopHeaders.SECRET_PREFIX + "`)",
                         "HeaderRegexp(`" + HopHeaders.NODE + "`, `^(" + tags + ")$`)"),
                 fromPeers()));
     }
@@ -182,9 +183,9 @@ public record HopCountRouterRules(
     }
 
     private String byHeaders(ClientIpRequirements desired) {
-        String ticket = desired.ticket().isEmpty()
+        String ticket = desired.listHeader().isEmpty()
                 ? "!HeaderRegexp(`" + HopHeaders.LIST + "`, `.`)"
-                : header(HopHeaders.LIST, desired.ticket());
+                : header(HopHeaders.LIST, desired.listHeader());
         return desired.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
     }
 

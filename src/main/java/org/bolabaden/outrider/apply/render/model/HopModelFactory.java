@@ -46,10 +46,10 @@ final class HopModelFactory {
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
                 listener.map(HopConfig.Listener::key).orElse(""),
-                hopConfig.marks().own().map(HopSecret::header).orElse(""),
-                hopConfig.marks().own().map(HopSecret::tag).orElse(""),
+                hopConfig.secrets().own().map(HopSecret::header).orElse(""),
+                hopConfig.secrets().own().map(HopSecret::tag).orElse(""),
                 listener.flatMap(HopConfig.Listener::ca).map(Object::toString).orElse(""),
-                hopConfig.authorities(),
+                hopConfig.cas(),
                 listener.map(HopConfig.Listener::nodes).orElse(List.of()),
                 targets.stream()
                         .flatMap(target -> Stream.of(direct(target, false), direct(target, true)))
@@ -70,10 +70,16 @@ final class HopModelFactory {
     /** A node without a hop to other nodes listens only while it has a hold. */
     private static Optional<HopConfig.Listener> forHolds(Plan plan) {
         return plan.holds().stream()
-                .flatMap(hold -> hold.wayBack().stream())
+                .flatMap(hold -> hold.returnListener().stream())
                 .findFirst()
-                .map(way -> new HopConfig.Listener(
-                        way.bind(), way.key(), way.ca(), way.nodes(), List.of(), List.of(), List.of()));
+                .map(listener -> new HopConfig.Listener(
+                        listener.bind(),
+                        listener.key(),
+                        listener.ca(),
+                        listener.nodes(),
+                        List.of(),
+                        List.of(),
+                        List.of()));
     }
 
     private static OneAtATimeModel turns(Plan plan, HopConfig.Listener listener) {
@@ -93,7 +99,7 @@ final class HopModelFactory {
 
     private static Stream<HopModel.Backend> webSockets(Service service, HopConfig.Listener listener) {
         return service.route().stream()
-                .flatMap(route -> route.variants().stream())
+                .flatMap(route -> route.routers().stream())
                 .map(HopRouterSettings::scheme)
                 .map(scheme -> new HopModel.Backend(
                         HopBackendNames.ofWebSockets(service.name(), scheme),
@@ -131,7 +137,7 @@ final class HopModelFactory {
 
     private static Stream<HopModel.Backend> pools(ServicePlan plan, List<HopConfig.Target> targets) {
         return plan.service().route().stream()
-                .flatMap(route -> route.variants().stream()
+                .flatMap(route -> route.routers().stream()
                         .filter(router -> router.hopKind() == HopRouterSettings.HopKind.PROXY_POOL)
                         .map(router -> pool(plan, route, router, targets)));
     }
@@ -175,7 +181,7 @@ final class HopModelFactory {
     /** The backends do not depend on this node's container, so that its restart reloads no HAProxy. */
     private static Stream<HopModel.Backend> sticky(ServicePlan plan, HopConfig.Listener listener) {
         return plan.service().route().stream()
-                .flatMap(route -> route.variants().stream()
+                .flatMap(route -> route.routers().stream()
                         .filter(router -> StickyRouter.isNeeded(route, router))
                         .flatMap(router -> listener.own(router.scheme()).stream()
                                 .map(own ->
@@ -239,7 +245,7 @@ final class HopModelFactory {
     }
 
     private static Stream<HopConfig.Closed> withheld(DiscoveredRoute route) {
-        return route.variants().stream()
+        return route.routers().stream()
                 .filter(router ->
                         router.above().isPresent() && !router.withheld().isEmpty())
                 .map(router -> new HopConfig.Closed(

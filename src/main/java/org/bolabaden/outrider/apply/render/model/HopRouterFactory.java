@@ -73,7 +73,7 @@ final class HopRouterFactory {
             NodeSettings.Traefik traefik,
             RouterCoexistenceRules beside,
             KeyedMemoizer<ServiceName, List<Made>> last) {
-        HopRouterFactory maker = new HopRouterFactory(plan, traefik, beside);
+        HopRouterFactory factory = new HopRouterFactory(plan, traefik, beside);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
                 .toList();
@@ -84,17 +84,17 @@ final class HopRouterFactory {
         Map<HopRouter, List<HopRouter>> alike = new LinkedHashMap<>();
         last.begin(List.of(
                 many,
-                maker.hopConfig,
-                maker.gone.dead(),
-                maker.gone.unanswered(),
+                factory.hopConfig,
+                factory.gone.dead(),
+                factory.gone.unanswered(),
                 traefik,
-                maker.takenNames,
-                maker.syntax));
+                factory.takenNames,
+                factory.syntax));
         for (ServicePlan service : discovered) {
             for (Made made : last.of(
                     service.service().name(),
-                    List.of(service, maker.holder(service)),
-                    () -> maker.routers(service, many))) {
+                    List.of(service, factory.holder(service)),
+                    () -> factory.routers(service, many))) {
                 made.form()
                         .map(form -> alike.computeIfAbsent(form, _ -> new ArrayList<>()))
                         .orElse(all)
@@ -111,7 +111,7 @@ final class HopRouterFactory {
 
     private List<Made> routers(ServicePlan service, boolean joins) {
         DiscoveredRoute route = service.service().route().orElseThrow();
-        return route.variants().stream()
+        return route.routers().stream()
                 .flatMap(hopRouter -> router(service, route, hopRouter)
                         .map(router -> new Made(
                                 router,
@@ -165,7 +165,7 @@ final class HopRouterFactory {
      * too.
      */
     static String name(Service service, DiscoveredRoute route, HopRouterSettings router) {
-        return service.name().value() + (router.equals(route.variants().getFirst()) ? "" : ":http");
+        return service.name().value() + (router.equals(route.routers().getFirst()) ? "" : ":http");
     }
 
     private String untaken(String name) {
@@ -209,7 +209,7 @@ final class HopRouterFactory {
                         router.requirements(),
                         router.guard(),
                         hopConfig.peers(),
-                        hopConfig.marks(),
+                        hopConfig.secrets(),
                         raised ? inTurn(plan, others) : Optional.empty()),
                 raised ? router.above().orElse(router.priority()) : router.priority(),
                 router.priority(),
@@ -314,12 +314,12 @@ final class HopRouterFactory {
                 .filter(server -> isUp(server) || isOutOfTurn(plan))
                 .findFirst()
                 .flatMap(server -> Optional.ofNullable(
-                        hopConfig.marks().byNode().get(server.backend().node())));
+                        hopConfig.secrets().byNode().get(server.backend().node())));
     }
 
     private static String caFile(Service service) {
         return service.backends().stream()
-                .flatMap(backend -> backend.upstreamTls().ca().stream())
+                .flatMap(backend -> backend.backendTls().ca().stream())
                 .findFirst()
                 .map(Object::toString)
                 .orElse("");

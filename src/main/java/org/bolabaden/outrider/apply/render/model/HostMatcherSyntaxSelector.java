@@ -31,10 +31,10 @@ public final class HostMatcherSyntaxSelector {
 
     private static final String INHERITED = HostToRegexpRewriter.placeholder("inherited");
 
-    private final Map<String, Place> entryPoints = new HashMap<>();
+    private final Map<String, EntryPoint> entryPoints = new HashMap<>();
     private final boolean checksByRouter;
 
-    private record Place(EntryPointTls tls, List<Rule> rivals) {
+    private record EntryPoint(EntryPointTls tls, List<Rule> rivals) {
         boolean hasRival(String host) {
             return rivals.stream().anyMatch(rule -> rule.mayTake(host));
         }
@@ -66,7 +66,7 @@ public final class HostMatcherSyntaxSelector {
                 version.filter(TraefikVersion::checksTlsOptionsByRouter).isPresent();
         known.forEach(one -> entryPoints.put(
                 one.name(),
-                new Place(one, one.rivals().stream().map(Rule::readOrGuess).toList())));
+                new EntryPoint(one, one.rivals().stream().map(Rule::readOrGuess).toList())));
     }
 
     /**
@@ -111,7 +111,7 @@ public final class HostMatcherSyntaxSelector {
             Optional<String> resolver) {
         boolean own = entryPoint.tls() || router.tlsOptions().isPresent();
         OfRoute byName = new OfRoute(own, router.tlsOptions().orElse(""), TlsHostMatcherSyntax.BY_NAME);
-        Place at = entryPoints.get(entryPoint.entryPoint());
+        EntryPoint at = entryPoints.get(entryPoint.entryPoint());
         if (router.scheme() != EntryPointScheme.HTTPS || (!own && at == null)) {
             return byName;
         }
@@ -163,7 +163,7 @@ public final class HostMatcherSyntaxSelector {
      * Returns the TLS beside a router of the user's that gives the host other options; empty if there is no such
      * router.
      */
-    private Optional<OfRoute> followingTheUser(String host, String options, Place at, Optional<String> resolver) {
+    private Optional<OfRoute> followingTheUser(String host, String options, EntryPoint at, Optional<String> resolver) {
         if (checksByRouter && at.hasDefaultInsteadOf(options, host)) {
             return Optional.of(withOwnTls(TlsOptions.DEFAULT, resolver));
         }
@@ -176,7 +176,7 @@ public final class HostMatcherSyntaxSelector {
      * Beside a router with the default options, the dot closes that router. Only a demand for client certificates is
      * worth that.
      */
-    private boolean mayHaveDot(String host, String options, Place at) {
+    private boolean mayHaveDot(String host, String options, EntryPoint at) {
         return checksByRouter
                 && !(at.hasDefaultInsteadOf(options, host) && at.tls.harmless().contains(options));
     }
@@ -184,7 +184,7 @@ public final class HostMatcherSyntaxSelector {
     /**
      * An inherited resolver takes its names from the rule. ACME removes the dot, but Tailscale's resolver refuses it.
      */
-    private static boolean isOrderedWithDot(String host, Place at) {
+    private static boolean isOrderedWithDot(String host, EntryPoint at) {
         return at.tls.resolver().isEmpty() || !host.endsWith(".ts.net");
     }
 
@@ -209,27 +209,27 @@ public final class HostMatcherSyntaxSelector {
      */
     TlsHostMatcherSyntax ofService(
             List<String> hosts, String named, NodeSettings.Traefik traefik, Optional<String> resolver) {
-        List<Place> places = places(traefik.httpsEntryPoint().or(traefik::httpEntryPoint));
-        if (places.isEmpty()) {
+        List<EntryPoint> matching = entryPointsNamed(traefik.httpsEntryPoint().or(traefik::httpEntryPoint));
+        if (matching.isEmpty()) {
             return TlsHostMatcherSyntax.BY_NAME;
         }
         boolean needsName = !named.isEmpty()
-                || places.stream().anyMatch(at -> hosts.stream().anyMatch(at::hasRival));
+                || matching.stream().anyMatch(at -> hosts.stream().anyMatch(at::hasRival));
         if (traefik.httpsEntryPoint().isEmpty()) {
-            return needsName || !places.stream().allMatch(Place::handsDownNothing)
-                    ? inheritingByName(hosts, places)
+            return needsName || !matching.stream().allMatch(EntryPoint::handsDownNothing)
+                    ? inheritingByName(hosts, matching)
                     : TlsHostMatcherSyntax.byPattern(INHERITED, "");
         }
         if (!needsName) {
             return TlsHostMatcherSyntax.byPattern(placeholder(TlsOptions.DEFAULT), resolver.orElse(""));
         }
-        return hosts.stream().allMatch(host -> mayHaveDot(host, fullName(named), places.getFirst()))
+        return hosts.stream().allMatch(host -> mayHaveDot(host, fullName(named), matching.getFirst()))
                 ? TlsHostMatcherSyntax.withFinalDots(resolver.orElse(""))
                 : TlsHostMatcherSyntax.BY_NAME;
     }
 
-    private TlsHostMatcherSyntax inheritingByName(List<String> hosts, List<Place> places) {
-        boolean dotted = places.stream()
+    private TlsHostMatcherSyntax inheritingByName(List<String> hosts, List<EntryPoint> matching) {
+        boolean dotted = matching.stream()
                 .allMatch(at -> hosts.stream()
                         .allMatch(host -> mayHaveDot(host, at.tls.options(), at) && isOrderedWithDot(host, at)));
         return dotted ? TlsHostMatcherSyntax.withFinalDots("") : TlsHostMatcherSyntax.BY_NAME;
@@ -246,7 +246,7 @@ public final class HostMatcherSyntaxSelector {
      * @param named the TLS options that the service's routers name; empty for none
      */
     public Optional<String> lackedByTheUser(String host, String named, NodeSettings.Traefik traefik) {
-        return places(traefik.httpsEntryPoint().or(traefik::httpEntryPoint)).stream()
+        return entryPointsNamed(traefik.httpsEntryPoint().or(traefik::httpEntryPoint)).stream()
                 .flatMap(at -> Stream.of(traefik.httpsEntryPoint().isPresent() ? fullName(named) : at.tls.options())
                         .filter(options -> at.hasDefaultInsteadOf(options, host)))
                 .findFirst();
@@ -258,7 +258,7 @@ public final class HostMatcherSyntaxSelector {
      */
     boolean hasOtherOptions(String host, String named, NodeSettings.Traefik traefik) {
         String own = fullName(named);
-        return places(traefik.httpsEntryPoint()).stream()
+        return entryPointsNamed(traefik.httpsEntryPoint()).stream()
                 .anyMatch(at -> at.optionsOf(host)
                         .filter(options ->
                                 !options.equals(traefik.httpsEntryPoint().isPresent() ? own : at.tls.options()))
@@ -270,17 +270,17 @@ public final class HostMatcherSyntaxSelector {
      * connections. It is empty if there is no such rival, and an inherited resolver would order a certificate for it.
      */
     String ofCatchAll(NodeSettings.Traefik traefik) {
-        List<Place> places = places(traefik.httpEntryPoint());
-        boolean orders = places.stream().anyMatch(at -> !at.tls.resolver().isEmpty());
-        return orders && places.stream().noneMatch(at -> at.hasRival(INHERITED)) ? "" : INHERITED;
+        List<EntryPoint> matching = entryPointsNamed(traefik.httpEntryPoint());
+        boolean orders = matching.stream().anyMatch(at -> !at.tls.resolver().isEmpty());
+        return orders && matching.stream().noneMatch(at -> at.hasRival(INHERITED)) ? "" : INHERITED;
     }
 
     /** Returns what decides the TLS at that entry point; empty if Traefik's API has not shown it. */
     Optional<EntryPointTls> tlsAt(String entryPoint) {
-        return Optional.ofNullable(entryPoints.get(entryPoint)).map(Place::tls);
+        return Optional.ofNullable(entryPoints.get(entryPoint)).map(EntryPoint::tls);
     }
 
-    private List<Place> places(Optional<String> named) {
+    private List<EntryPoint> entryPointsNamed(Optional<String> named) {
         return entryPoints.values().stream()
                 .filter(at -> named.map(at.tls.name()::equals).orElse(true))
                 .toList();

@@ -46,7 +46,7 @@ record MaintenancePagesModelFactory(
     private static final String PROBE = "HeaderRegexp(`User-Agent`, `^outrider/`)";
 
     /** The requests of a site at one entry point. */
-    private record Entrance(String rule, String entryPoint, boolean tls, String options) {}
+    private record EntryPointRule(String rule, String entryPoint, boolean tls, String options) {}
 
     MaintenancePagesModel model() {
         List<MaintenancePagesModel.HoldingRouter> held =
@@ -58,10 +58,10 @@ record MaintenancePagesModelFactory(
         List<MaintenancePagesModel.ClosingRouter> routers = new ArrayList<>();
         plan.closed().forEach((service, closure) -> {
             pages.add(MaintenancePagesModel.Page.of(service, closure.message()));
-            List<Entrance> entryPoints =
+            List<EntryPointRule> entryPoints =
                     withOtherEntryPoints(entryPoints(service, closure).toList(), new ClaimedHost(closure.host()));
             for (int index = 0; index < entryPoints.size(); index++) {
-                Entrance at = entryPoints.get(index);
+                EntryPointRule at = entryPoints.get(index);
                 String name = MaintenancePageSettings.router(service) + (index == 0 ? "" : ":" + index);
                 routers.add(new MaintenancePagesModel.ClosingRouter(
                         name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
@@ -75,7 +75,7 @@ record MaintenancePagesModelFactory(
                 .flatMap(name -> Stream.ofNullable(plan.services().get(name)))
                 .map(ServicePlan::service)
                 .flatMap(service -> service.route().stream()
-                        .flatMap(route -> route.variants().stream()
+                        .flatMap(route -> route.routers().stream()
                                 .flatMap(router -> holding(hold, service.name(), route, router).stream())));
     }
 
@@ -98,17 +98,17 @@ record MaintenancePagesModelFactory(
                                 openAbove(route.host().text(), route.rule(), router.scheme(), router.priority()),
                                 router.except().stream()
                                         .filter(_ -> route.host().isPattern()),
-                                Stream.of(HopCountRouterRules.header(HopHeaders.MARK, HopHeaders.RELEASED), PROBE))
+                                Stream.of(HopCountRouterRules.header(HopHeaders.SECRET, HopHeaders.RELEASED), PROBE))
                         .flatMap(others -> others));
     }
 
     private static Optional<String> destination(SiteHold hold, EntryPointScheme scheme, boolean http2) {
         return hold.limit()
-                .flatMap(limit -> hold.wayBack()
-                        .flatMap(way -> way.own(scheme)
+                .flatMap(limit -> hold.returnListener()
+                        .flatMap(listener -> listener.own(scheme)
                                 .map(own -> String.join(
                                         "/",
-                                        way.key(),
+                                        listener.key(),
                                         HopBackendNames.HOLD,
                                         hold.id(),
                                         String.valueOf(limit.endSecond()),
@@ -119,24 +119,24 @@ record MaintenancePagesModelFactory(
     }
 
     /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
-    private List<Entrance> withOtherEntryPoints(List<Entrance> known, ClaimedHost host) {
+    private List<EntryPointRule> withOtherEntryPoints(List<EntryPointRule> known, ClaimedHost host) {
         if (!HostName.isValid(host.text())) {
             return known;
         }
         String rule = whole(host);
-        Stream<Entrance> others = Stream.of(
+        Stream<EntryPointRule> others = Stream.of(
                         beside.secureEntryPoints().stream(),
                         beside.entryPoints().stream(),
                         plan.hopConfig().here().of(EntryPointScheme.HTTP).stream())
                 .flatMap(names -> names)
                 .distinct()
-                .filter(name -> known.stream().map(Entrance::entryPoint).noneMatch(name::equals))
+                .filter(name -> known.stream().map(EntryPointRule::entryPoint).noneMatch(name::equals))
                 .map(name -> at(name, beside.secureEntryPoints().contains(name), rule));
         return Stream.concat(known.stream(), others).toList();
     }
 
-    private static Entrance at(String entryPoint, boolean secure, String rule) {
-        return new Entrance(
+    private static EntryPointRule at(String entryPoint, boolean secure, String rule) {
+        return new EntryPointRule(
                 secure ? HostToRegexpRewriter.write(rule, HostToRegexpRewriter.placeholder(TlsOptions.DEFAULT)) : rule,
                 entryPoint,
                 secure,
@@ -160,7 +160,7 @@ record MaintenancePagesModelFactory(
                 : "";
     }
 
-    private Stream<Entrance> entryPoints(ServiceName name, MaintenancePageSettings closure) {
+    private Stream<EntryPointRule> entryPoints(ServiceName name, MaintenancePageSettings closure) {
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
             ClaimedHost host = new ClaimedHost(closure.host());
@@ -170,13 +170,13 @@ record MaintenancePagesModelFactory(
         }
         return planned.service()
                 .route()
-                .map(route -> route.variants().stream().flatMap(router -> ofLabels(route, router).stream()))
+                .map(route -> route.routers().stream().flatMap(router -> ofLabels(route, router).stream()))
                 .orElseGet(() -> http.stream()
                         .filter(model -> model.name().equals(name.value()))
                         .flatMap(model -> ofWritten(planned.service(), model.routers())));
     }
 
-    private Optional<Entrance> ofLabels(DiscoveredRoute route, HopRouterSettings router) {
+    private Optional<EntryPointRule> ofLabels(DiscoveredRoute route, HopRouterSettings router) {
         String rule = !route.host().isPattern()
                 ? whole(route.host())
                 : narrowed(
@@ -187,7 +187,7 @@ record MaintenancePagesModelFactory(
         return entryPoint(route, router, rule);
     }
 
-    private Optional<Entrance> entryPoint(DiscoveredRoute route, HopRouterSettings router, String rule) {
+    private Optional<EntryPointRule> entryPoint(DiscoveredRoute route, HopRouterSettings router, String rule) {
         return HopEntryPoint.of(router.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     HostMatcherSyntaxSelector.OfRoute tls = beside.syntax()
@@ -197,7 +197,7 @@ record MaintenancePagesModelFactory(
                                     at,
                                     router.edges().isEmpty(),
                                     settings.traefik().certificateResolver());
-                    return new Entrance(
+                    return new EntryPointRule(
                             tls.form().rule(rule),
                             at.entryPoint(),
                             tls.own() || !tls.form().resolver().isEmpty(),
@@ -205,7 +205,7 @@ record MaintenancePagesModelFactory(
                 });
     }
 
-    private Optional<Entrance> ofRemoved(MaintenancePageSettings closure, EntryPointScheme scheme) {
+    private Optional<EntryPointRule> ofRemoved(MaintenancePageSettings closure, EntryPointScheme scheme) {
         ClaimedHost host = new ClaimedHost(closure.host());
         String rule = !host.isPattern()
                 ? whole(host)
@@ -217,21 +217,21 @@ record MaintenancePagesModelFactory(
                                         closure.rule(),
                                         scheme,
                                         closure.rule().length()),
-                                wantedBelow(host)));
+                                requestedBelow(host)));
 
         return HopEntryPoint.of(scheme, plan.hopConfig().here(), settings.traefik())
                 .map(found -> at(found.entryPoint(), scheme == EntryPointScheme.HTTPS, rule));
     }
 
     /** Returns the rules of the names that anything asks for below a pattern. */
-    private Stream<String> wantedBelow(ClaimedHost pattern) {
+    private Stream<String> requestedBelow(ClaimedHost pattern) {
         return PlannedRouting.of(plan).names().rows().stream()
                 .map(row -> new ClaimedHost(row.host()))
                 .filter(host -> host.isFull() && !host.equals(pattern) && pattern.covers(host.text()))
                 .map(host -> HostPatterns.matcher(host).text());
     }
 
-    private Stream<Entrance> ofWritten(Service service, RoutersModel own) {
+    private Stream<EntryPointRule> ofWritten(Service service, RoutersModel own) {
         String taken = Stream.of(rules.ofNames(service), rules.ofPatterns(service))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" || "));
@@ -242,15 +242,15 @@ record MaintenancePagesModelFactory(
         String secured = own.form().rule(rule);
         Optional<String> https = settings.traefik().httpsEntryPoint();
         Optional<String> plain = settings.traefik().httpEntryPoint();
-        Stream.Builder<Entrance> all = Stream.builder();
+        Stream.Builder<EntryPointRule> all = Stream.builder();
         if (https.isPresent()) {
-            all.add(new Entrance(secured, https.get(), true, own.tlsOptions()));
-            plain.ifPresent(at -> all.add(new Entrance(rule, at, false, "")));
+            all.add(new EntryPointRule(secured, https.get(), true, own.tlsOptions()));
+            plain.ifPresent(at -> all.add(new EntryPointRule(rule, at, false, "")));
         } else {
-            all.add(new Entrance(secured, plain.orElse(""), false, ""));
+            all.add(new EntryPointRule(secured, plain.orElse(""), false, ""));
         }
         if (!own.twinEntryPoint().isEmpty()) {
-            all.add(new Entrance(secured, own.twinEntryPoint(), true, ""));
+            all.add(new EntryPointRule(secured, own.twinEntryPoint(), true, ""));
         }
         return all.build();
     }
@@ -260,7 +260,7 @@ record MaintenancePagesModelFactory(
         return open().flatMap(service -> service.route().stream())
                 .filter(other -> new ClaimedHost(host).covers(other.host().text())
                         && !other.rule().equals(rule))
-                .filter(other -> other.variants().stream()
+                .filter(other -> other.routers().stream()
                         .anyMatch(router -> router.scheme() == scheme && router.priority() > priority))
                 .map(DiscoveredRoute::rule);
     }
@@ -291,8 +291,8 @@ record MaintenancePagesModelFactory(
 
     /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
     private Optional<String> checks() {
-        return plan.hopConfig().marks().all().stream()
-                .map(mark -> HopCountRouterRules.header(HopHeaders.MARK, mark.header()))
+        return plan.hopConfig().secrets().all().stream()
+                .map(mark -> HopCountRouterRules.header(HopHeaders.SECRET, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
                 .map(marked -> HopCountRouterRules.TWICE + " && " + PROBE + " && (" + marked + ")");
     }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param catchAll whether Outrider's routers may answer for hosts that no other router takes
  * @param lowestOfUser the lowest priority among the user's routers and the entry points' redirections
  * @param services the plan for each service, by name; a missing service has no user's router beside it
- * @param guarded tells whether a router of the user's protects a host
+ * @param protectedHosts tells whether a router of the user's protects a host
  * @param directPriority gives the priority of the router for a direct host; 0 for the length of its rule
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
  * @param secureEntryPoints the entry points that serve HTTPS; none if they are taken to be the default ones
@@ -36,7 +36,7 @@ public record RouterCoexistenceRules(
         boolean catchAll,
         int lowestOfUser,
         Map<ServiceName, OfService> services,
-        Predicate<String> guarded,
+        Predicate<String> protectedHosts,
         ToIntFunction<String> directPriority,
         List<String> entryPoints,
         List<String> secureEntryPoints,
@@ -87,9 +87,9 @@ public record RouterCoexistenceRules(
         List<String> all = Stream.concat(traefik.middlewares().stream(), own.stream())
                 .distinct()
                 .toList();
-        boolean guardsPaths =
-                !service.site().reach().paths().isEmpty() && (service.site().isGuarded() || !own.isEmpty());
-        return new OfService(true, true, all.isEmpty(), guardsPaths ? ABOVE_LABELS : 0, List.of(), all);
+        boolean protectsPaths =
+                !service.site().reach().paths().isEmpty() && (service.site().isProtected() || !own.isEmpty());
+        return new OfService(true, true, all.isEmpty(), protectsPaths ? ABOVE_LABELS : 0, List.of(), all);
     }
 
     /** Which Traefik router serves a service's wildcard hosts, such as {@code *.example.org}. */

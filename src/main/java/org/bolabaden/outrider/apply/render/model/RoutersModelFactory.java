@@ -20,7 +20,7 @@ record RoutersModelFactory(NodeSettings.Traefik traefik, RouterCoexistenceRules 
         RouterCoexistenceRules.OfService planned = routers.of(service, traefik);
         boolean open = isOpen(service, planned);
         boolean direct = planned.direct()
-                && !isGuardedByOthers(service, directHost)
+                && !isProtectedByOthers(service, directHost)
                 && !routers.syntax().hasOtherOptions(directHost, planned.tlsOptions(), traefik);
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
                 ? ServiceRouter.of(service, site, planned, rules, traefik)
@@ -72,10 +72,10 @@ record RoutersModelFactory(NodeSettings.Traefik traefik, RouterCoexistenceRules 
                         || !rules.ofNames(service).isEmpty());
     }
 
-    private boolean isGuardedByOthers(Service service, String directHost) {
+    private boolean isProtectedByOthers(Service service, String directHost) {
         return service.middlewares().isEmpty()
-                && !service.site().isGuarded()
-                && routers.guarded().test(directHost);
+                && !service.site().isProtected()
+                && routers.protectedHosts().test(directHost);
     }
 
     /**
@@ -93,7 +93,7 @@ record RoutersModelFactory(NodeSettings.Traefik traefik, RouterCoexistenceRules 
         if (planned.priority() != RouterCoexistenceRules.ABOVE_LABELS) {
             return Optional.empty();
         }
-        return Optional.of(rules.ofGuardedPaths(service))
+        return Optional.of(rules.ofProtectedPaths(service))
                 .filter(rule -> !rule.isEmpty())
                 .map(rule -> new ProtectedPathDenyRouters(rule, routers.entryPoints(), routers.secureEntryPoints()));
     }

@@ -14,13 +14,13 @@ import org.bolabaden.outrider.support.names.HostName;
 final class ServerModelFactory {
     // An unused address (RFC 5737), rendered for a server whose name resolves to a forbidden address. The server cannot
     // be left out, since a pool needs one, nor just marked down, since Traefik uses it when it has no other.
-    private static final String NOWHERE = "192.0.2.1";
+    private static final String PLACEHOLDER = "192.0.2.1";
 
     private ServerModelFactory() {}
 
     /** Returns the pools that have servers, in the order in which they are asked. */
     static List<PoolModel> pools(Service service, List<ServerModel> servers) {
-        if (service.isExclusive()) {
+        if (service.hasSingleActiveBackend()) {
             return List.of(primary(servers));
         }
         if (hasChosenCopy(service)) {
@@ -98,9 +98,9 @@ final class ServerModelFactory {
     private static ServerModel server(ServerPlan plan, boolean localFirst, boolean single) {
         Backend backend = plan.backend();
         boolean forbidden = plan.is(Order.BLOCK);
-        String host = forbidden ? NOWHERE : backend.address().host();
+        String host = forbidden ? PLACEHOLDER : backend.address().host();
         String address = forbidden
-                ? NOWHERE
+                ? PLACEHOLDER
                 : plan.address().map(ServerModelFactory::literal).orElse(host);
         return new ServerModel(
                 backend.id().serverName(),
@@ -118,11 +118,11 @@ final class ServerModelFactory {
                 plan.admin() == ServerPlan.Admin.READY ? plan.weight().value() : 0,
                 backend.weight().value(),
                 backend.url()
-                        .map(url -> forbidden ? url.getScheme() + "://" + NOWHERE : url.toString())
+                        .map(url -> forbidden ? url.getScheme() + "://" + PLACEHOLDER : url.toString())
                         .orElse(""),
                 backend.tls(),
                 backend.tls()
-                        ? backend.upstreamTls()
+                        ? backend.backendTls()
                                 .serverName()
                                 .orElse((backend.url().isPresent()
                                                 ? backend.id().endpoint()

@@ -40,33 +40,33 @@ public record ServiceRouter(
         // Do not split a rate-limited router for buffering or caching: Traefik would allow each part the full rate.
         // RoutersSharingRateLimit makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
-        return byHost(service, passed(site, planned), planned, rules).stream()
+        return byHost(service, chain(site, planned), planned, rules).stream()
                 .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
                 .flatMap(router -> two ? Stream.of(router, router.overHttp()) : Stream.of(router))
                 .toList();
     }
 
     private static List<ServiceRouter> byHost(
-            Service service, List<String> passed, RouterCoexistenceRules.OfService planned, TraefikRules rules) {
+            Service service, List<String> chain, RouterCoexistenceRules.OfService planned, TraefikRules rules) {
         String name = service.name().value();
         String names = rules.ofNames(service);
         String patterns =
                 planned.patterns() == RouterCoexistenceRules.Patterns.REFUSED ? "" : rules.ofPatterns(service);
         if (planned.patterns() == RouterCoexistenceRules.Patterns.WITH_NAMES) {
             return List.of(
-                    new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, passed, false, true));
+                    new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, chain, false, true));
         }
         List<ServiceRouter> all = new ArrayList<>();
         if (!names.isEmpty()) {
             String rule = planned.rule(names);
-            all.add(new ServiceRouter(name, rule, planned.priority(), passed, false, rule.contains("Regexp(")));
+            all.add(new ServiceRouter(name, rule, planned.priority(), chain, false, rule.contains("Regexp(")));
         }
         if (!patterns.isEmpty()) {
             all.add(new ServiceRouter(
                     names.isEmpty() ? name : name + ":patterns",
                     planned.rule(patterns),
                     OF_PATTERNS,
-                    passed,
+                    chain,
                     false,
                     true));
         }
@@ -93,7 +93,7 @@ public record ServiceRouter(
      * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses responses in Traefik
      * 3.6.
      */
-    private static List<String> passed(SiteModel site, RouterCoexistenceRules.OfService planned) {
+    private static List<String> chain(SiteModel site, RouterCoexistenceRules.OfService planned) {
         return Stream.of(
                         planned.middlewares().stream(),
                         site.traefik().middlewares().stream().map(SiteModel.Middleware::name),

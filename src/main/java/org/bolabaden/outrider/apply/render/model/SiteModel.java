@@ -142,7 +142,7 @@ public record SiteModel(
     static SiteModel of(Service service, NodeSettings settings, Map<Path, BasicAuthFile> logins) {
         Site site = service.site();
         if (site.equals(Site.PLAIN)
-                && service.wire().equals(BackendProtocol.PLAIN)
+                && service.protocol().equals(BackendProtocol.PLAIN)
                 && service.aliases().stream().noneMatch(alias -> alias.contains("*"))) {
             return PLAIN;
         }
@@ -152,12 +152,12 @@ public record SiteModel(
                 : "";
         return new SiteModel(
                 HostPathRoute.of(service).stream()
-                        .map(claim -> new Claim(claim.host().text(), claim.path(), claim.isGuarded()))
+                        .map(claim -> new Claim(claim.host().text(), claim.path(), claim.isProtected()))
                         .toList(),
                 cookie,
                 site.entryPoint().plain(),
-                service.wire().http2(),
-                service.wire().verified(),
+                service.protocol().http2(),
+                service.protocol().verified(),
                 HaproxySiteRules.of(service, users, cookie),
                 TraefikSiteMiddlewares.of(service, users, settings.traefik()),
                 Secrets.of(site, users));

@@ -34,7 +34,7 @@ public record SpilloverRouter(int priority, String to, List<String> urls) {
 
     static SpilloverRouter of(HopConfig hopConfig, ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
         ServiceName service = plan.service().name();
-        Optional<HopConfig.Target> back = hopConfig.wayBack(service, router.scheme());
+        Optional<HopConfig.Target> back = hopConfig.returnPath(service, router.scheme());
         if (back.isEmpty() || !plan.options().shared()) {
             return NONE;
         }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * for the proxy's {@code Remote-User}. Pure.
  */
 final class SpoofableHeaderSpellings {
-    // The maximum number of words in a header name for which every mix of "-", "_" and "." between them is listed. Five words give
+    // The maximum number of words in a header name for which every mix of "-", "_" and "." between them is listed. Five
+    // words give
     // 80 other spellings already.
     private static final int MAX_PARTS = 5;
 

@@ -206,7 +206,7 @@ public final class TemplateModelBuilder {
     private ServiceModel service(ServicePlan plan) {
         Service service = plan.service();
         String directHost = service.hasLocal()
-                        && !service.isExclusive()
+                        && !service.hasSingleActiveBackend()
                         && service.section() == RegistrySection.HTTP
                         && mayBeAskedDirectly(service)
                 ? directHost(service)
@@ -218,12 +218,12 @@ public final class TemplateModelBuilder {
     }
 
     private static boolean isLocalFirst(Service service) {
-        return service.hasLocal() && !service.isExclusive() && !ServerModelFactory.hasChosenCopy(service);
+        return service.hasLocal() && !service.hasSingleActiveBackend() && !ServerModelFactory.hasChosenCopy(service);
     }
 
     private static ServiceModel service(ServicePlan plan, String directHost, SiteModel site, RoutersModel routers) {
         Service service = plan.service();
-        boolean primary = service.isExclusive();
+        boolean primary = service.hasSingleActiveBackend();
         boolean localFirst = isLocalFirst(service) && !plan.options().shared();
         List<ServerModel> servers = ServerModelFactory.servers(plan, localFirst);
         List<PoolModel> pools = (plan.options().shared()
@@ -248,7 +248,7 @@ public final class TemplateModelBuilder {
                 localFirst,
                 check(plan),
                 new TlsModel(service.backends().stream()
-                        .flatMap(backend -> backend.upstreamTls().ca().stream())
+                        .flatMap(backend -> backend.backendTls().ca().stream())
                         .map(Object::toString)
                         .findFirst()
                         .orElse("")),
@@ -309,7 +309,7 @@ public final class TemplateModelBuilder {
                     || !http.request().headers().isEmpty() -> connection;
             // Give the proxy a plain TCP check for HTTP/2 servers, which may not speak the HTTP/1.1 of its HTTP check.
             case HealthCheckDefinition.Http http
-            when http.speaksHttp2() || service.wire().http2() -> connection;
+            when http.speaksHttp2() || service.protocol().http2() -> connection;
             case HealthCheckDefinition.Http http ->
                 new CheckModel(
                         "http",
@@ -317,12 +317,12 @@ public final class TemplateModelBuilder {
                         http.request().path(),
                         http.request()
                                 .host()
-                                .or(service.wire()::host)
+                                .or(service.protocol()::host)
                                 .orElse(service.name().value()),
                         http.expect().status().toString(),
                         http.expect().body().orElse(""),
                         http.expect().status().equals(HttpStatusRanges.ANY_RESPONSE)
-                                && !plan.options().unusualAnswer(),
+                                && !plan.options().unusualStatus(),
                         interval,
                         timeout,
                         plan.options().patient());

@@ -46,7 +46,7 @@ public final class TraefikRules {
         }
         // With a rate limit, a service's exact hosts may share the low-priority router of its wildcard hosts. Other
         // wildcards must then exclude them.
-        if (claim.host().isWild() || claim.isGuarded() || sharesOneRate(claim.service())) {
+        if (claim.host().isWild() || claim.isProtected() || sharesOneRate(claim.service())) {
             beforePatterns.add(claim);
         }
     }
@@ -81,7 +81,7 @@ public final class TraefikRules {
      * paths at its host names, in each spelling that a backend may read as such a path. Empty if it has no paths at a
      * host name.
      */
-    String ofGuardedPaths(Service service) {
+    String ofProtectedPaths(Service service) {
         return HostPathRoute.of(service).stream()
                 .filter(claim -> !claim.host().isWild() && !claim.path().isEmpty())
                 .map(claim -> "(" + like(claim.host()) + " && (" + DOTS + " || (" + spellings(claim.path())
@@ -136,7 +136,7 @@ public final class TraefikRules {
         if (other.path().isEmpty()) {
             return like(other.host());
         }
-        String path = other.isGuarded() ? spellings(other.path()) : below(other.path());
+        String path = other.isProtected() ? spellings(other.path()) : below(other.path());
         return other.host().equals(host) ? path : like(other.host()) + " && (" + path + ")";
     }
 

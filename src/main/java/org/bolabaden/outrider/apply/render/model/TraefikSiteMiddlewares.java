@@ -49,7 +49,7 @@ final class TraefikSiteMiddlewares {
                         "basicAuth",
                         "realm: " + ProxyConfigQuoting.yaml(service.name().value()) + ", users: "
                                 + list(logins(users))));
-        access.forward().ifPresent(builder::ask);
+        access.forward().ifPresent(builder::forwardAuth);
         access.maxBody().ifPresent(bytes -> builder.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
         if (changes.stripPath()) {
             builder.add(
@@ -74,7 +74,7 @@ final class TraefikSiteMiddlewares {
     }
 
     /** Traefik removes the client's headers that the expression matches, and copies those of the server's response. */
-    private void ask(Site.ForwardAuth auth) {
+    private void forwardAuth(Site.ForwardAuth auth) {
         String headers = auth.headers().isEmpty()
                 ? ""
                 : ", authResponseHeaders: " + list(auth.headers().stream()) + ", authResponseHeadersRegex: "
@@ -127,7 +127,7 @@ final class TraefikSiteMiddlewares {
      * these are listed as domains.
      */
     private String tls(NodeSettings.Traefik traefik) {
-        Site.Entrance entryPoint = service.site().entryPoint();
+        Site.EntryPoint entryPoint = service.site().entryPoint();
         List<String> keys = new ArrayList<>();
         entryPoint.resolver().or(traefik::certificateResolver).ifPresent(resolver -> {
             keys.add("certResolver: " + ProxyConfigQuoting.yaml(resolver));
@@ -147,7 +147,7 @@ final class TraefikSiteMiddlewares {
     }
 
     private List<String> transport() {
-        BackendProtocol protocol = service.wire();
+        BackendProtocol protocol = service.protocol();
         if (service.site().timeout().isEmpty() && !protocol.tls() && protocol.verified()) {
             return List.of();
         }

@@ -30,7 +30,7 @@ public final class OutputStateCodec {
             Instant at,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Copy> history)
             implements JsonRecord {
-        OutputState toRecord() {
+        OutputState toState() {
             return new OutputState(
                     written,
                     writing,
@@ -60,7 +60,7 @@ public final class OutputStateCodec {
      * @throws IOException when the file is missing or holds no record
      */
     public static OutputState read(Path file) throws IOException {
-        return FILE.read(file, Stored::toRecord).orElseThrow(() -> new NoSuchFileException(file.toString()));
+        return FILE.read(file, Stored::toState).orElseThrow(() -> new NoSuchFileException(file.toString()));
     }
 
     /** Rebuilds the history of a lost record from the files in its directory. Their authors are no longer known. */

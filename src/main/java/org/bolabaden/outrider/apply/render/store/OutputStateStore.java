@@ -55,7 +55,7 @@ public final class OutputStateStore {
 
     /** The kept contents of an output, the newest first. */
     public List<Path> history(Path output) {
-        return record(output).history().reversed().stream()
+        return state(output).history().reversed().stream()
                 .map(entry -> home(output).resolve(entry.file()))
                 .toList();
     }
@@ -77,7 +77,7 @@ public final class OutputStateStore {
      * Returns what Outrider remembers about an output: what it last wrote, what the proxy has loaded, and earlier
      * versions.
      */
-    public OutputState record(Path output) {
+    public OutputState state(Path output) {
         OutputState mine = unsaved.get(output);
         if (mine != null) {
             return mine;
@@ -98,8 +98,8 @@ public final class OutputStateStore {
      * wrote there.
      */
     public boolean isClosed(Path output) {
-        Path record = home(output).resolve("record.json");
-        return !Files.isReadable(record) && !Files.notExists(record);
+        Path file = home(output).resolve("record.json");
+        return !Files.isReadable(file) && !Files.notExists(file);
     }
 
     /**
@@ -290,8 +290,8 @@ public final class OutputStateStore {
 
     private Path home(Path output) {
         Path whole = output.toAbsolutePath();
-        String place = FileContent.of(whole.toString()).fingerprint().substring(0, 8);
-        return directory.resolve(whole.getFileName() + "-" + place);
+        String hash = FileContent.of(whole.toString()).fingerprint().substring(0, 8);
+        return directory.resolve(whole.getFileName() + "-" + hash);
     }
 
     private Path rejected(Path output) {
@@ -307,7 +307,7 @@ public final class OutputStateStore {
     private void refuse(String event, Path file, IOException why) {
         if (!refused) {
             events.emit(Event.warn(event)
-                    .reason(file + ": " + ErrorText.words(why)
+                    .reason(file + ": " + ErrorText.reason(why)
                             + "; the proxies' files are still written, but no history is kept and manual edits are"
                             + " not noticed after a restart; check state_dir"));
         }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class ErrorText {
     public static final String NOT_WRITTEN = ": cannot be written: ";
 
-    private static final int MAX_PROBLEMS = 10;
-    private static final int MAX_PROBLEM = 300;
+    private static final int MAX_ERRORS = 10;
+    private static final int MAX_ERROR_LENGTH = 300;
 
     private ErrorText() {}
 
     /** Why a file could not be read or written. */
-    public static String words(IOException fault) {
+    public static String reason(IOException fault) {
         return switch (fault) {
             case NoSuchFileException missing -> "no such file or directory";
             case AccessDeniedException denied -> "permission denied";
@@ -35,7 +35,7 @@ public final class ErrorText {
 
     /** Why an output could not be written, with what to do. */
     public static String notWritten(Path output, IOException fault) {
-        String reason = words(fault);
+        String reason = reason(fault);
         String remedy =
                 switch (fault) {
                     case NoSuchFileException missing ->
@@ -54,22 +54,21 @@ public final class ErrorText {
     }
 
     /** Joins the first ten errors into one line, each shortened. */
-    public static String joined(List<String> problems) {
-        String first =
-                problems.stream().limit(MAX_PROBLEMS).map(ErrorText::line).collect(Collectors.joining("; "));
-        int more = problems.size() - MAX_PROBLEMS;
+    public static String joined(List<String> errors) {
+        String first = errors.stream().limit(MAX_ERRORS).map(ErrorText::line).collect(Collectors.joining("; "));
+        int more = errors.size() - MAX_ERRORS;
         return more > 0 ? first + "; and " + more + " more" : first;
     }
 
     /** Joins the first ten names into one line, each shortened. */
     public static String listed(List<String> names) {
-        String first = names.stream().limit(MAX_PROBLEMS).map(ErrorText::line).collect(Collectors.joining(", "));
-        int more = names.size() - MAX_PROBLEMS;
+        String first = names.stream().limit(MAX_ERRORS).map(ErrorText::line).collect(Collectors.joining(", "));
+        int more = names.size() - MAX_ERRORS;
         return more > 0 ? first + " and " + more + " more" : first;
     }
 
     public static String line(String text) {
         String line = text.replaceAll("\\s+", " ").strip();
-        return line.length() <= MAX_PROBLEM ? line : PrintableText.beginning(line, MAX_PROBLEM) + "…";
+        return line.length() <= MAX_ERROR_LENGTH ? line : PrintableText.beginning(line, MAX_ERROR_LENGTH) + "…";
     }
 }

@@ -20,9 +20,9 @@ record ChildServiceReferences(DynamicConfigNameIndex definitions) {
     /**
      * A service that another service sends requests to.
      *
-     * @param mustTell true if Traefik cannot build the parent unless this child has a health check
+     * @param needsHealthCheck true if Traefik cannot build the parent unless this child has a health check
      */
-    record Child(Scalar name, boolean mustTell) {}
+    record Child(Scalar name, boolean needsHealthCheck) {}
 
     static List<Child> of(Table service) {
         List<Child> children = new ArrayList<>();
@@ -51,15 +51,15 @@ record ChildServiceReferences(DynamicConfigNameIndex definitions) {
      * Returns the cycles, and the children that lack a health check which their parent needs. Traefik builds no service
      * with either.
      */
-    List<String> faults(String name, Table service) {
-        Stream<String> circle =
+    List<String> errors(String name, Table service) {
+        Stream<String> cycle =
                 reaches(service, name, new HashSet<>()) ? Stream.of("forwards requests to itself") : Stream.empty();
         Stream<String> silent = of(service).stream()
-                .filter(Child::mustTell)
+                .filter(Child::needsHealthCheck)
                 .map(child -> child.name().text())
                 .filter(child -> !reportsHealth(child))
                 .map(child -> "needs to know whether '" + child + "' is healthy, but that service has no healthCheck");
-        return Stream.concat(circle, silent).toList();
+        return Stream.concat(cycle, silent).toList();
     }
 
     private boolean reaches(Table from, String name, Set<String> seen) {

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Collects the errors of one file as lines for the user. */
 final class ConfigFileErrors {
     // Limits the report of a file that is wrong throughout.
-    private static final int MAX = 50;
-    private static final int LONGEST = 600;
+    private static final int MAX_ERRORS = 50;
+    private static final int MAX_LENGTH = 600;
 
     private final Path file;
     private final List<String> lines = new ArrayList<>();
@@ -19,8 +19,8 @@ final class ConfigFileErrors {
     }
 
     void add(int line, String what) {
-        if (lines.size() < MAX) {
-            lines.add(file + ":" + line + ": " + PrintableText.line(what, LONGEST));
+        if (lines.size() < MAX_ERRORS) {
+            lines.add(file + ":" + line + ": " + PrintableText.line(what, MAX_LENGTH));
         }
     }
 

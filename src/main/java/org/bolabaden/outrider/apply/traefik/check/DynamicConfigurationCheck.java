@@ -44,9 +44,9 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     private volatile Optional<Passed> passed = Optional.empty();
 
     /** A text of the built-in template that passed the check, and the other inputs on which that result depended. */
-    private record Passed(String text, Surroundings surroundings) {}
+    private record Passed(String text, Inputs inputs) {}
 
-    private record Surroundings(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
+    private record Inputs(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
 
     /** Creates a check for a Traefik of unknown version. */
     public DynamicConfigurationCheck() {
@@ -66,7 +66,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     @Override
-    public List<String> problems(List<CandidateOutput> candidates) {
+    public List<String> errors(List<CandidateOutput> candidates) {
         List<CandidateOutput> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == ProxyKind.TRAEFIK)
                 .toList();
@@ -80,71 +80,73 @@ public final class DynamicConfigurationCheck implements OutputCheck {
      * checked and reported.
      */
     private List<String> ofBuiltIn(CandidateOutput candidate) {
-        Path output = place(candidate);
-        Surroundings now = new Surroundings(
-                output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
+        Path output = outputPath(candidate);
+        Inputs now =
+                new Inputs(output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
         Optional<ProviderDirectory> siblings = Optional.of(now.siblings());
-        boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
+        boolean stillRight = passed.filter(before -> before.inputs().equals(now))
                 .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
                 .filter(part -> ofAll(
                                 List.of(new CandidateOutput(candidate.template(), candidate.file(), part)), siblings)
                         .isEmpty())
                 .isPresent();
-        List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate), siblings);
-        if (problems.isEmpty()) {
+        List<String> errors = stillRight ? List.of() : ofAll(List.of(candidate), siblings);
+        if (errors.isEmpty()) {
             passed = Optional.of(new Passed(candidate.text(), now));
         }
-        return problems;
+        return errors;
     }
 
     /** Checks the candidates, and reads the files beside them unless the caller has done so. */
     private List<String> ofAll(List<CandidateOutput> ours, Optional<ProviderDirectory> alreadyRead) {
-        Map<Path, ConfigFileErrors> findings = new LinkedHashMap<>();
+        Map<Path, ConfigFileErrors> errorsByFile = new LinkedHashMap<>();
         List<DynamicConfigFile> readable = new ArrayList<>();
         for (CandidateOutput candidate : ours) {
-            Path output = place(candidate);
+            Path output = outputPath(candidate);
             ConfigFileErrors own = new ConfigFileErrors(candidate.template().output());
-            findings.put(output, own);
+            errorsByFile.put(output, own);
             DynamicConfigFile.read(output, candidate.text(), own).ifPresent(readable::add);
         }
         boolean allRead = readable.size() == ours.size();
         TraefikDialect currentDialect = dialect.get();
         for (DynamicConfigFile file : readable) {
-            ConfigFileErrors own = findings.getOrDefault(file.path(), new ConfigFileErrors(file.path()));
+            ConfigFileErrors own = errorsByFile.getOrDefault(file.path(), new ConfigFileErrors(file.path()));
             ValueTypeCheck.check(file.root(), currentDialect.version(), own);
             // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
             if (own.lines().isEmpty()) {
                 ProviderDirectory siblings =
-                        alreadyRead.orElseGet(() -> ProviderDirectory.of(file.path(), readable, findings.keySet()));
-                judge(file, siblings, allRead && siblings.complete(), currentDialect, own);
+                        alreadyRead.orElseGet(() -> ProviderDirectory.of(file.path(), readable, errorsByFile.keySet()));
+                check(file, siblings, allRead && siblings.complete(), currentDialect, own);
             }
         }
         ours.stream()
-                .filter(DynamicConfigurationCheck::judgedByCommand)
-                .forEach(candidate -> findings.remove(place(candidate)));
-        return findings.values().stream().flatMap(own -> own.lines().stream()).toList();
+                .filter(DynamicConfigurationCheck::isCheckedByCommand)
+                .forEach(candidate -> errorsByFile.remove(outputPath(candidate)));
+        return errorsByFile.values().stream()
+                .flatMap(own -> own.lines().stream())
+                .toList();
     }
 
     /**
      * Checks an {@code OutriderOwnedRouterFile}. Its names are Outrider's own and it refers to no other file, so it is
      * read alone. Its maker has chosen the rule syntax of the running Traefik, so either syntax passes.
      */
-    public static List<String> problemsOfOwn(Path file, String text) {
-        List<String> problems = problemsAlone(file, text, TraefikDialect.USUAL);
-        return problems.isEmpty()
-                        || problemsAlone(file, text, new TraefikDialect(TraefikDialect.USUAL.version(), true))
+    public static List<String> errorsOfOwn(Path file, String text) {
+        List<String> errors = errorsAlone(file, text, TraefikDialect.USUAL);
+        return errors.isEmpty()
+                        || errorsAlone(file, text, new TraefikDialect(TraefikDialect.USUAL.version(), true))
                                 .isEmpty()
                 ? List.of()
-                : problems;
+                : errors;
     }
 
-    private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
+    private static List<String> errorsAlone(Path file, String text, TraefikDialect dialect) {
         ConfigFileErrors errors = new ConfigFileErrors(file);
         DynamicConfigFile.read(file, text, errors).ifPresent(read -> {
             ValueTypeCheck.check(read.root(), dialect.version(), errors);
             if (errors.lines().isEmpty()) {
                 new DynamicConfigurationCheck()
-                        .judge(read, new ProviderDirectory(List.of(), true), true, dialect, errors);
+                        .check(read, new ProviderDirectory(List.of(), true), true, dialect, errors);
             }
         });
         return errors.lines();
@@ -179,16 +181,16 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         return names;
     }
 
-    private static boolean judgedByCommand(CandidateOutput candidate) {
+    private static boolean isCheckedByCommand(CandidateOutput candidate) {
         return !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
     }
 
-    private static Path place(CandidateOutput candidate) {
+    private static Path outputPath(CandidateOutput candidate) {
         return candidate.template().output().toAbsolutePath().normalize();
     }
 
-    private void judge(
+    private void check(
             DynamicConfigFile file,
             ProviderDirectory siblings,
             boolean complete,

@@ -83,7 +83,7 @@ final class HttpSectionCheck {
             return;
         }
         Rule.fault(rule.text(), Protocol.HTTP)
-                .ifPresent(fault -> errors.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
+                .ifPresent(error -> errors.add(rule.line(), what + ": rule " + rule.expression() + ": " + error));
     }
 
     private void service(String name, int line, Table service) {
@@ -109,8 +109,8 @@ final class HttpSectionCheck {
             errors.add(line, what + " has no service to send requests to");
         }
         new ChildServiceReferences(definitions)
-                .faults(name, service)
-                .forEach(fault -> errors.add(line, what + " " + fault));
+                .errors(name, service)
+                .forEach(error -> errors.add(line, what + " " + error));
     }
 
     private void loadBalancer(String what, int line, Table balancer) {

@@ -42,8 +42,8 @@ record MiddlewareCheck(UndefinedReferenceCheck references, ConfigFileErrors erro
 
     private void regex(String what, Scalar regex) {
         GoRegexValidator.fault(regex.text())
-                .ifPresent(fault -> errors.add(
-                        regex.line(), what + ": the regular expression " + regex.expression() + " is wrong: " + fault));
+                .ifPresent(error -> errors.add(
+                        regex.line(), what + ": the regular expression " + regex.expression() + " is wrong: " + error));
     }
 
     private void attempts(String what, int line, Table retry) {

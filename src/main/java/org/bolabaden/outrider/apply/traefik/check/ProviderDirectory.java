@@ -56,7 +56,7 @@ record ProviderDirectory(List<DynamicConfigFile> files, boolean complete) {
     /** Returns the files that Traefik reads in a directory, sorted. */
     private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> paths =
-                Files.exists(directory) ? Files.walk(directory, DynamicConfigFileReader.DEEPEST) : Stream.empty()) {
+                Files.exists(directory) ? Files.walk(directory, DynamicConfigFileReader.MAX_DEPTH) : Stream.empty()) {
             return paths.filter(DynamicConfigFileReader::isProvided)
                     .filter(Files::isRegularFile)
                     .sorted()

@@ -41,7 +41,7 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, ConfigFileErrors e
             return;
         }
         Rule.fault(rule.text(), Protocol.TCP)
-                .ifPresent(fault -> errors.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
+                .ifPresent(error -> errors.add(rule.line(), what + ": rule " + rule.expression() + ": " + error));
     }
 
     private void service(String noun, String name, int line, Table router) {

@@ -49,22 +49,22 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
         }
     }
 
-    private void mapping(ConfigValueType.Mapping shape, Supplier<String> path, int line, YamlValue value) {
+    private void mapping(ConfigValueType.Mapping type, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Table table
-            when table.entries().isEmpty() && !shape.mayBeEmpty() ->
+            when table.entries().isEmpty() && !type.mayBeEmpty() ->
                 errors.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
-            case Table table -> table.entries().forEach((key, entry) -> key(shape, path, key, entry));
-            case Scalar scalar when shape.mayBeEmpty() && BOOLEANS.contains(scalar.text()) -> {}
-            case Scalar scalar -> misfit(line, path, scalar, "a mapping");
-            case Items items -> misfit(line, path, items, "a mapping");
+            case Table table -> table.entries().forEach((key, entry) -> key(type, path, key, entry));
+            case Scalar scalar when type.mayBeEmpty() && BOOLEANS.contains(scalar.text()) -> {}
+            case Scalar scalar -> mismatch(line, path, scalar, "a mapping");
+            case Items items -> mismatch(line, path, items, "a mapping");
         }
     }
 
-    private void key(ConfigValueType.Mapping shape, Supplier<String> path, String key, YamlValue.Entry entry) {
+    private void key(ConfigValueType.Mapping type, Supplier<String> path, String key, YamlValue.Entry entry) {
         Supplier<String> full = () -> path.get().isEmpty() ? key : path.get() + "." + key;
-        ConfigValueType expected = shape.keys().get(key.toLowerCase(Locale.ROOT));
+        ConfigValueType expected = type.keys().get(key.toLowerCase(Locale.ROOT));
 
         if (expected == null) {
             errors.add(entry.line(), unknown(path.get(), key));
@@ -83,7 +83,7 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
                 + (path.isEmpty() ? "" : " in " + path);
     }
 
-    private void named(ConfigValueType.Named shape, Supplier<String> path, int line, YamlValue value) {
+    private void named(ConfigValueType.Named type, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Table table
@@ -92,12 +92,12 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
             case Table table ->
                 table.entries()
                         .forEach((name, entry) -> each(
-                                shape.each(),
+                                type.each(),
                                 () -> path.get() + "." + ConfigExcerptRedactor.part(name),
                                 entry.line(),
                                 entry.value()));
-            case Scalar scalar -> misfit(line, path, scalar, "a mapping from names");
-            case Items items -> misfit(line, path, items, "a mapping from names");
+            case Scalar scalar -> mismatch(line, path, scalar, "a mapping from names");
+            case Items items -> mismatch(line, path, items, "a mapping from names");
         }
     }
 
@@ -106,7 +106,7 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
         check(type instanceof ConfigValueType.Mapping mapping ? mapping.orEmpty() : type, path, line, value);
     }
 
-    private void many(ConfigValueType.Many shape, Supplier<String> path, int line, YamlValue value) {
+    private void many(ConfigValueType.Many type, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Items items -> {
@@ -115,36 +115,36 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
                     int index = i;
                     Supplier<String> which = () -> path.get() + "[" + index + "]";
                     if (item instanceof Table) {
-                        each(shape.each(), which, item.line(), item);
+                        each(type.each(), which, item.line(), item);
                     } else {
-                        misfit(item.line(), which, item, "a mapping");
+                        mismatch(item.line(), which, item, "a mapping");
                     }
                 }
             }
-            case Scalar scalar -> misfit(line, path, scalar, "a list of mappings");
-            case Table table -> misfit(line, path, table, "a list of mappings");
+            case Scalar scalar -> mismatch(line, path, scalar, "a list of mappings");
+            case Table table -> mismatch(line, path, table, "a list of mappings");
         }
     }
 
-    private void plain(ConfigValueType.Plain shape, Supplier<String> path, int line, YamlValue value) {
+    private void plain(ConfigValueType.Plain type, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
-            case Scalar scalar when fits(shape, scalar.text()) -> {}
+            case Scalar scalar when fits(type, scalar.text()) -> {}
             case Items items
-            when shape == ConfigValueType.Plain.TEXTS ->
+            when type == ConfigValueType.Plain.TEXTS ->
                 items.values().forEach(item -> {
                     if (!(item instanceof Scalar)) {
-                        misfit(item.line(), path, item, "each list item to be a string");
+                        mismatch(item.line(), path, item, "each list item to be a string");
                     }
                 });
-            case Scalar scalar -> misfit(line, path, scalar, shape.noun());
-            case Items items -> misfit(line, path, items, shape.noun());
-            case Table table -> misfit(line, path, table, shape.noun());
+            case Scalar scalar -> mismatch(line, path, scalar, type.noun());
+            case Items items -> mismatch(line, path, items, type.noun());
+            case Table table -> mismatch(line, path, table, type.noun());
         }
     }
 
-    private static boolean fits(ConfigValueType.Plain shape, String text) {
-        return switch (shape) {
+    private static boolean fits(ConfigValueType.Plain type, String text) {
+        return switch (type) {
             case TEXT, TEXTS -> true;
             case WHOLE -> WHOLE.matcher(text).matches();
             case TRUTH -> BOOLEANS.contains(text);
@@ -152,7 +152,7 @@ record ValueTypeCheck(TraefikVersion version, ConfigFileErrors errors) {
         };
     }
 
-    private void misfit(int line, Supplier<String> path, YamlValue value, String expected) {
+    private void mismatch(int line, Supplier<String> path, YamlValue value, String expected) {
         errors.add(line, path.get() + " is " + value.shown() + ", expected " + expected);
     }
 }

@@ -20,9 +20,9 @@ public sealed interface ImportResult permits ImportedServiceDraft, ImportResult.
     /**
      * A container or router that is left out of services.yaml.
      *
-     * @param guarded the hosts at which it kept some clients out; their other services would get its requests
+     * @param protectedHosts the hosts at which it kept some clients out; their other services would get its requests
      */
-    record LeftOut(String from, String reason, Set<String> guarded) implements ImportResult {
+    record LeftOut(String from, String reason, Set<String> protectedHosts) implements ImportResult {
         public LeftOut(String from, String reason) {
             this(from, reason, Set.of());
         }

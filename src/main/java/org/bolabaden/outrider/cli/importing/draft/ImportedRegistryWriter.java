@@ -46,8 +46,8 @@ public final class ImportedRegistryWriter {
     private final Map<String, Set<String>> origins = new HashMap<>();
     private final List<ImportResult.LeftOut> leftOut = new ArrayList<>();
     /**
-     * The tcp services that have access control and could not be imported. Other services at their ports would get their
-     * connections, and so are made to refuse all clients.
+     * The tcp services that have access control and could not be imported. Other services at their ports would get
+     * their connections, and so are made to refuse all clients.
      */
     private final List<ImportedServiceDraft> lostAtPorts = new ArrayList<>();
 
@@ -71,13 +71,13 @@ public final class ImportedRegistryWriter {
      *
      * @param existing the present services.yaml, whose services are not repeated
      */
-    public static String of(List<ImportResult> findings, Registry existing) {
+    public static String of(List<ImportResult> results, Registry existing) {
         ImportedRegistryWriter text = new ImportedRegistryWriter(existing);
-        findings.stream()
+        results.stream()
                 .filter(ImportResult.ByPort.class::isInstance)
                 .forEach(one -> text.ports.add(((ImportResult.ByPort) one).published()));
-        for (ImportResult finding : findings) {
-            switch (finding) {
+        for (ImportResult result : results) {
+            switch (result) {
                 case ImportedServiceDraft draft -> text.add(draft);
                 case ImportResult.ByPort one -> text.add(one);
                 case ImportResult.LeftOut out -> text.leftOut.add(out);
@@ -139,10 +139,10 @@ public final class ImportedRegistryWriter {
      * @return the error that remains without any key: in the hosts, paths, port or backends
      */
     private Optional<String> dropRefusedKeys(String name, ImportedServiceDraft draft) {
-        ObjectNode desired = draft.keys.deepCopy();
+        ObjectNode original = draft.keys.deepCopy();
         draft.keys.retain("port");
         Optional<String> lasting = error(name, draft);
-        desired.forEachEntry((key, value) -> {
+        original.forEachEntry((key, value) -> {
             draft.keys.set(key, value);
             Optional<String> refusal = lasting.isPresent() ? Optional.empty() : error(name, draft);
             refusal.ifPresent(why -> {
@@ -189,10 +189,10 @@ public final class ImportedRegistryWriter {
     }
 
     private void leave(ImportedServiceDraft draft, String reason) {
-        boolean guardsHosts = draft.isGuarded() && !draft.isTcp();
+        boolean protectsHosts = draft.isProtected() && !draft.isTcp();
         leftOut.add(new ImportResult.LeftOut(
-                draft.from(), reason, guardsHosts ? Set.copyOf(draft.scope.hosts()) : Set.of()));
-        if (draft.isGuarded() && draft.isTcp()) {
+                draft.from(), reason, protectsHosts ? Set.copyOf(draft.scope.hosts()) : Set.of()));
+        if (draft.isProtected() && draft.isTcp()) {
             lostAtPorts.add(draft);
         }
     }
@@ -204,11 +204,11 @@ public final class ImportedRegistryWriter {
     }
 
     /**
-     * Makes imported services refuse all clients if they would get the requests of a protected service that could not be
-     * imported. That includes those with access control of their own, which may be weaker.
+     * Makes imported services refuse all clients if they would get the requests of a protected service that could not
+     * be imported. That includes those with access control of their own, which may be weaker.
      */
     private void closeBeside(ImportResult.LeftOut out) {
-        out.guarded().stream()
+        out.protectedHosts().stream()
                 .filter(host -> HostPattern.parse(host).isPresent())
                 .map(HostPattern::new)
                 .forEach(host -> drafts.values().stream()
@@ -221,15 +221,15 @@ public final class ImportedRegistryWriter {
 
     private String freeName(ImportedServiceDraft draft) {
         String host = draft.scope.hosts().getFirst();
-        String desired = draft.isTcp()
+        String base = draft.isTcp()
                 ? draft.name
                 : draft.scope.paths().isEmpty()
                         ? host
                         : HostPattern.sample(host)
                                 + draft.scope.paths().getFirst().replaceAll("[^A-Za-z0-9]+", "_");
-        String name = desired;
+        String name = base;
         for (int number = 2; names.contains(HostPattern.sample(name).toLowerCase(Locale.ROOT)); number++) {
-            name = desired + "-" + number;
+            name = base + "-" + number;
         }
         return name;
     }

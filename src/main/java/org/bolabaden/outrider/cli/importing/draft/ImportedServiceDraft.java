@@ -113,7 +113,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     }
 
     /** Sets {@code basic_auth} to a file that the user must fill, since the original's logins are not printed. */
-    public void login(String list) {
+    public void basicAuth(String list) {
         String file = "secrets/" + list.replaceAll("[^A-Za-z0-9_-]", "-") + ".htpasswd";
         keys.put("basic_auth", file);
         notes.add("basic auth refuses all clients until you copy the users of " + list + " into " + file);
@@ -131,7 +131,8 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
     }
 
     /**
-     * Makes the imported service refuse all clients, because the named setting may be access control and cannot be converted.
+     * Makes the imported service refuse all clients, because the named setting may be access control and cannot be
+     * converted.
      */
     @Override
     public void close(String what) {
@@ -143,7 +144,7 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
         return closed;
     }
 
-    public boolean isGuarded() {
+    public boolean isProtected() {
         return closed
                 || Stream.of("allow", "basic_auth", "forward_auth", "middlewares")
                         .anyMatch(keys::has)

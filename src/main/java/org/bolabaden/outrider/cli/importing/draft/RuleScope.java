@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  */
 public record RuleScope(List<String> hosts, List<String> paths) {
     private static final String EVERY = "*";
-    private static final int MAX = 1_000;
+    private static final int MAX_PLACES = 1_000;
 
     private record Place(String host, String path) {}
 
@@ -54,8 +54,8 @@ public record RuleScope(List<String> hosts, List<String> paths) {
     }
 
     private static List<Place> both(List<Place> some, List<Place> others) {
-        if ((long) some.size() * others.size() > MAX) {
-            throw new IllegalArgumentException("it has more than " + MAX + " hosts and paths");
+        if ((long) some.size() * others.size() > MAX_PLACES) {
+            throw new IllegalArgumentException("it has more than " + MAX_PLACES + " hosts and paths");
         }
         return some.stream()
                 .flatMap(one -> others.stream()

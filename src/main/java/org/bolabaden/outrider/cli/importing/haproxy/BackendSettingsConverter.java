@@ -19,8 +19,8 @@ final class BackendSettingsConverter {
 
     private static final Map<String, Long> MILLIS =
             Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
-    private static final Duration MIN = Duration.ofSeconds(1);
-    private static final Duration MAX = Duration.ofDays(24);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(24);
 
     private final ImportedServiceDraft draft = ImportedServiceDraft.part();
 
@@ -32,22 +32,22 @@ final class BackendSettingsConverter {
      * @param http whether the frontend speaks HTTP
      */
     static ImportedServiceDraft take(ProxySection section, UnimportedConfigLines lines, boolean http) {
-        BackendSettingsConverter keys = new BackendSettingsConverter();
+        BackendSettingsConverter converter = new BackendSettingsConverter();
         Optional<Line> server = lines.takeLast("timeout server \\S+");
         Optional<Line> tunnel = lines.takeLast("timeout tunnel \\S+");
-        (http ? server : tunnel.or(() -> server)).ifPresent(keys::timeout);
+        (http ? server : tunnel.or(() -> server)).ifPresent(converter::timeout);
         if (http) {
-            tunnel.ifPresent(line -> keys.draft.lacks(line.toString()));
+            tunnel.ifPresent(line -> converter.draft.lacks(line.toString()));
         }
-        lines.takeLast("balance .+").ifPresent(keys::balance);
+        lines.takeLast("balance .+").ifPresent(converter::balance);
         // A TCP proxy ignores a cookie, but its line is taken all the same, or it would count as unknown.
         Optional<Line> cookie = lines.takeLast("cookie .+");
         if (http) {
-            cookie.ifPresent(keys::cookie);
+            cookie.ifPresent(converter::cookie);
         }
-        HealthCheckConverter.take(section, lines, http, keys.draft);
-        ServerLineConverter.take(section, lines, http, keys.draft);
-        return keys.draft;
+        HealthCheckConverter.take(section, lines, http, converter.draft);
+        ServerLineConverter.take(section, lines, http, converter.draft);
+        return converter.draft;
     }
 
     private void timeout(Line line) {
@@ -55,7 +55,7 @@ final class BackendSettingsConverter {
         String unit = time.matches() ? Objects.toString(time.group(2), "ms") : "";
         Duration length =
                 Duration.ofMillis(unit.isEmpty() ? 0 : Long.parseLong(time.group(1)) * MILLIS.getOrDefault(unit, 0L));
-        if (length.compareTo(MIN) < 0 || length.compareTo(MAX) > 0) {
+        if (length.compareTo(MIN_TIMEOUT) < 0 || length.compareTo(MAX_TIMEOUT) > 0) {
             draft.lacks(line + ", expected a time from 1s to 24d");
         } else {
             draft.keys.put("timeout", time.group(1) + unit);

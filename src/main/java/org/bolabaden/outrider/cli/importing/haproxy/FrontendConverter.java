@@ -32,62 +32,62 @@ final class FrontendConverter {
     private static final int SAMPLES_OF_A_PATH = 4;
 
     private final String file;
-    private final FrontendRoutingSimulator entryPoint;
+    private final FrontendRoutingSimulator simulator;
     private final Map<List<String>, ServiceImportCandidate> services = new LinkedHashMap<>();
     private final Set<String> unserved = new LinkedHashSet<>();
 
-    private FrontendConverter(String file, FrontendRoutingSimulator entryPoint) {
+    private FrontendConverter(String file, FrontendRoutingSimulator simulator) {
         this.file = file;
-        this.entryPoint = entryPoint;
+        this.simulator = simulator;
     }
 
-    static List<ImportResult> of(String file, FrontendRoutingSimulator entryPoint) {
-        FrontendConverter made = new FrontendConverter(file, entryPoint);
-        List<Acl.Host> hostTests = entryPoint.tests(Acl.Host.class).distinct().toList();
-        List<Acl.Path> pathTests = entryPoint.tests(Acl.Path.class).distinct().toList();
-        long ofAPath = SAMPLES_OF_A_PATH * (entryPoint.tests(Acl.Path.class).count() + WORK_OF_A_SAMPLE);
-        long ofAHost = entryPoint.tests(Acl.class).count() + (pathTests.size() + 1) * ofAPath;
+    static List<ImportResult> of(String file, FrontendRoutingSimulator simulator) {
+        FrontendConverter converter = new FrontendConverter(file, simulator);
+        List<Acl.Host> hostTests = simulator.tests(Acl.Host.class).distinct().toList();
+        List<Acl.Path> pathTests = simulator.tests(Acl.Path.class).distinct().toList();
+        long ofAPath = SAMPLES_OF_A_PATH * (simulator.tests(Acl.Path.class).count() + WORK_OF_A_SAMPLE);
+        long ofAHost = simulator.tests(Acl.class).count() + (pathTests.size() + 1) * ofAPath;
         if ((hostTests.size() + 1) * ofAHost > MAX_WORK) {
-            return List.of(made.leftOut("its ACLs test " + hostTests.size() + " hosts and " + pathTests.size()
+            return List.of(converter.leftOut("its ACLs test " + hostTests.size() + " hosts and " + pathTests.size()
                     + " paths, which is too many at once: import it in parts"));
         }
         Map<String, List<String>> samplePaths = SamplePaths.of(pathTests);
         SampleHostnames.of(hostTests).forEach((host, names) -> {
-            Map<String, Function<String, RequestSimulationResult>> fates = new LinkedHashMap<>();
-            names.forEach(name -> fates.put(name, entryPoint.of(name)));
-            samplePaths.forEach((path, samples) -> made.add(place(host, path, fates, samples)));
+            Map<String, Function<String, RequestSimulationResult>> results = new LinkedHashMap<>();
+            names.forEach(name -> results.put(name, simulator.of(name)));
+            samplePaths.forEach((path, samples) -> converter.add(candidate(host, path, results, samples)));
         });
-        return Stream.concat(made.drafts(), made.unserved.stream().map(made::leftOut))
+        return Stream.concat(converter.drafts(), converter.unserved.stream().map(converter::leftOut))
                 .toList();
     }
 
-    private static ServiceImportCandidate place(
+    private static ServiceImportCandidate candidate(
             String host,
             String path,
-            Map<String, Function<String, RequestSimulationResult>> fates,
+            Map<String, Function<String, RequestSimulationResult>> results,
             List<String> samples) {
-        RequestSimulationResult main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
-        ServiceImportCandidate place = new ServiceImportCandidate(host, path, main, main.copy());
-        fates.forEach((name, ofPath) -> samples.forEach(
-                sample -> place.alsoGets(name.equals(host) ? sample : "the hosts " + name, ofPath.apply(sample))));
-        return place;
+        RequestSimulationResult main = Objects.requireNonNull(results.get(host)).apply(samples.getFirst());
+        ServiceImportCandidate candidate = new ServiceImportCandidate(host, path, main, main.copy());
+        results.forEach((name, ofPath) -> samples.forEach(
+                sample -> candidate.alsoGets(name.equals(host) ? sample : "the hosts " + name, ofPath.apply(sample))));
+        return candidate;
     }
 
-    private void add(ServiceImportCandidate place) {
-        RequestSimulationResult fate = place.fate();
-        Optional<ServiceImportCandidate> wider = SampleHostnames.wider(place.host())
-                .flatMap(host -> SamplePaths.wider(place.path()).map(path -> services.get(List.of(host, path))))
+    private void add(ServiceImportCandidate candidate) {
+        RequestSimulationResult result = candidate.result();
+        Optional<ServiceImportCandidate> wider = SampleHostnames.wider(candidate.host())
+                .flatMap(host -> SamplePaths.wider(candidate.path()).map(path -> services.get(List.of(host, path))))
                 .filter(Objects::nonNull)
                 .findFirst();
-        if (wider.isPresent() && wider.get().standsFor(place)) {
-            wider.get().fate().draft().notes.addAll(fate.draft().notes);
-        } else if (wider.isEmpty() && !fate.isServed()) {
-            unserved.addAll(fate.draft().notes);
+        if (wider.isPresent() && wider.get().standsFor(candidate)) {
+            wider.get().result().draft().notes.addAll(result.draft().notes);
+        } else if (wider.isEmpty() && !result.isServed()) {
+            unserved.addAll(result.draft().notes);
         } else {
-            if (!fate.isServed()) {
-                wider.ifPresent(place::refuseInside);
+            if (!result.isServed()) {
+                wider.ifPresent(candidate::refuseInside);
             }
-            services.put(List.of(place.host(), place.path()), place);
+            services.put(List.of(candidate.host(), candidate.path()), candidate);
         }
     }
 
@@ -101,28 +101,31 @@ final class FrontendConverter {
                 one -> List.of(one.host(), one.path().isEmpty(), alike(one)));
         return grouped(
                         ofHosts.stream(),
-                        places ->
-                                List.of(places.getFirst().host().equals("*"), paths(places), alike(places.getFirst())))
+                        candidates -> List.of(
+                                candidates.getFirst().host().equals("*"),
+                                paths(candidates),
+                                alike(candidates.getFirst())))
                 .stream()
                 .map(hosts -> hosts.getFirst()
                         .getFirst()
                         .draft(
                                 file,
-                                entryPoint.first(),
+                                simulator.first(),
                                 new RuleScope(
                                         hosts.stream()
-                                                .map(places -> places.getFirst().host())
+                                                .map(candidates ->
+                                                        candidates.getFirst().host())
                                                 .toList(),
                                         paths(hosts.getFirst()))));
     }
 
-    private static List<Object> alike(ServiceImportCandidate place) {
-        ImportedServiceDraft draft = place.fate().draft();
-        return List.of(place.fate().line(), draft.keys, draft.backends, draft.notes);
+    private static List<Object> alike(ServiceImportCandidate candidate) {
+        ImportedServiceDraft draft = candidate.result().draft();
+        return List.of(candidate.result().line(), draft.keys, draft.backends, draft.notes);
     }
 
-    private static List<String> paths(List<ServiceImportCandidate> places) {
-        return places.stream()
+    private static List<String> paths(List<ServiceImportCandidate> candidates) {
+        return candidates.stream()
                 .map(ServiceImportCandidate::path)
                 .filter(path -> !path.isEmpty())
                 .map(path -> path.equals("$") ? "/$" : path)
@@ -135,7 +138,7 @@ final class FrontendConverter {
     }
 
     private ImportResult leftOut(String reason) {
-        ProxySection frontend = entryPoint.first().frontend().section();
+        ProxySection frontend = simulator.first().frontend().section();
         return new ImportResult.LeftOut(HaproxyConfigImporter.place(frontend.name(), file, frontend.number()), reason);
     }
 }

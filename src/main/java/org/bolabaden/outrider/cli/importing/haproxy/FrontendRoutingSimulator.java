@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Stage;
 final class FrontendRoutingSimulator {
     private final List<HaproxyFrontendPort> listeners;
     private final Function<String, Optional<ParsedProxySection>> backends;
-    private final Map<List<RequestSimulation>, RequestSimulationResult> fates = new HashMap<>();
+    private final Map<List<RequestSimulation>, RequestSimulationResult> results = new HashMap<>();
 
     /**
      * Creates the model of how HAProxy routes the requests that arrive at the given frontend ports.
@@ -52,14 +52,15 @@ final class FrontendRoutingSimulator {
                 .map(listener ->
                         HaproxyRule.given(listener.frontend().rules(), new SampleRequest(host, "", listener.tls())))
                 .toList();
-        return path -> fates.computeIfAbsent(
+        return path -> results.computeIfAbsent(
                 IntStream.range(0, listeners.size())
-                        .mapToObj(at -> walk(listeners.get(at), rules.get(at), host, path))
+                        .mapToObj(at -> simulate(listeners.get(at), rules.get(at), host, path))
                         .toList(),
-                this::fate);
+                this::resultOf);
     }
 
-    private RequestSimulation walk(HaproxyFrontendPort listener, List<HaproxyRule> rules, String host, String path) {
+    private RequestSimulation simulate(
+            HaproxyFrontendPort listener, List<HaproxyRule> rules, String host, String path) {
         return RequestSimulation.of(
                 new SampleRequest(host, path, listener.tls()),
                 rules,
@@ -72,10 +73,10 @@ final class FrontendRoutingSimulator {
                         .orElse(List.of()));
     }
 
-    private RequestSimulationResult fate(List<RequestSimulation> walks) {
-        RequestSimulationResult fate = RequestSimulationResult.of(walks.getFirst(), first(), backends);
-        return walks.size() == 1
-                ? fate
-                : fate.beside(RequestSimulationResult.of(walks.getLast(), listeners.getLast(), backends));
+    private RequestSimulationResult resultOf(List<RequestSimulation> simulations) {
+        RequestSimulationResult result = RequestSimulationResult.of(simulations.getFirst(), first(), backends);
+        return simulations.size() == 1
+                ? result
+                : result.beside(RequestSimulationResult.of(simulations.getLast(), listeners.getLast(), backends));
     }
 }

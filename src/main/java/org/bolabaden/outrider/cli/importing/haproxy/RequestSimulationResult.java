@@ -21,20 +21,24 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
      * @param backends gives the backend of each name, if the file has it and it is not disabled
      */
     static RequestSimulationResult of(
-            RequestSimulation walk,
+            RequestSimulation simulation,
             HaproxyFrontendPort listener,
             Function<String, Optional<ParsedProxySection>> backends) {
         ImportedServiceDraft draft = ImportedServiceDraft.part();
-        Optional<Line> line = walk.end().map(HaproxyRule::line);
-        Optional<ParsedProxySection> backend = walk.backend()
+        Optional<Line> line = simulation.end().map(HaproxyRule::line);
+        Optional<ParsedProxySection> backend = simulation
+                .backend()
                 .flatMap(backends)
                 .filter(one -> !one.asBackend().backends.isEmpty());
         if (backend.isEmpty()) {
-            explain(walk, draft);
+            explain(simulation, draft);
             return new RequestSimulationResult(
                     line,
                     "",
-                    walk.end().filter(rule -> rule.action() == Action.TO_HTTPS).isPresent(),
+                    simulation
+                            .end()
+                            .filter(rule -> rule.action() == Action.TO_HTTPS)
+                            .isPresent(),
                     draft);
         }
         Stream.of(
@@ -42,14 +46,15 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
                         listener.frontend().asFrontend(),
                         backend.get().asBackend())
                 .forEach(draft::adopt);
-        RuleToServiceConverter keys = new RuleToServiceConverter(listener, draft);
-        walk.end().ifPresent(keys::route);
-        walk.steps().forEach(keys::say);
+        RuleToServiceConverter converter = new RuleToServiceConverter(listener, draft);
+        simulation.end().ifPresent(converter::route);
+        simulation.steps().forEach(converter::convert);
         return new RequestSimulationResult(line, backend.get().section().name(), false, draft);
     }
 
-    private static void explain(RequestSimulation walk, ImportedServiceDraft draft) {
-        walk.end()
+    private static void explain(RequestSimulation simulation, ImportedServiceDraft draft) {
+        simulation
+                .end()
                 .map(rule -> rule.line()
                         + switch (rule.action()) {
                             case USE_BACKEND ->
@@ -60,7 +65,7 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
                 .ifPresent(draft.notes::add);
         // Also name the earlier haproxy.cfg rules in the imported service's comments, since those rules may have sent
         // some of the requests elsewhere.
-        walk.steps().stream()
+        simulation.steps().stream()
                 .filter(rule -> rule.action() != Action.REFUSE
                         && rule.action() != Action.HEADER
                         && rule.action() != Action.STRIP)
@@ -89,10 +94,10 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
             both.draft.notes.addAll(plain.draft.notes);
             both.draft.mapping("https").put("required", false);
         } else if (isServed() && !plain.toHttps && (plain.isServed() || !plain.draft.notes.isEmpty())) {
-            both.draft.notes.add("plain HTTP is now redirected to HTTPS; in haproxy.cfg, " + plain.told());
+            both.draft.notes.add("plain HTTP is now redirected to HTTPS; in haproxy.cfg, " + plain.description());
         } else if (!isServed() && plain.isServed()) {
             both.draft.mapping("https").put("required", false);
-            both.draft.closeBecause("it was served only over plain HTTP; over HTTPS " + told());
+            both.draft.closeBecause("it was served only over plain HTTP; over HTTPS " + description());
         } else if (!isServed() && !plain.toHttps) {
             both.draft.notes.addAll(plain.draft.notes);
         }
@@ -106,10 +111,10 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
     }
 
     /** Describes what the imported haproxy.cfg did with such requests, for a comment in services.yaml. */
-    String told() {
+    String description() {
         if (isServed()) {
             return line.orElseThrow() + " sent such requests to " + backend
-                    + (draft.isGuarded() ? ", which restricts access" : "");
+                    + (draft.isProtected() ? ", which restricts access" : "");
         }
         return draft.notes.isEmpty() ? "no rule matched such requests" : String.join("; ", draft.notes);
     }
@@ -119,13 +124,13 @@ record RequestSimulationResult(Optional<Line> line, String backend, boolean toHt
      * {@code other} could let in a client whom HAProxy refused.
      */
     boolean isStricterThan(RequestSimulationResult other) {
-        Stream<String> guards = backend.equals(other.backend)
+        Stream<String> accessKeys = backend.equals(other.backend)
                 ? Stream.of("allow", "basic_auth", "request_headers")
                 : Stream.of("allow", "basic_auth");
         return !isServed()
                 || draft.isClosed()
                 || (other.draft.keys.has("https") && !draft.keys.has("https"))
-                || guards.anyMatch(
+                || accessKeys.anyMatch(
                         key -> draft.keys.has(key) && !draft.keys.path(key).equals(other.draft.keys.path(key)));
     }
 }

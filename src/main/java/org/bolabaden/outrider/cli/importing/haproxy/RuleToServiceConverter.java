@@ -21,7 +21,7 @@ record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft
      */
     static final String STRIPPED = "stripped";
 
-    void say(HaproxyRule rule) {
+    void convert(HaproxyRule rule) {
         boolean always = rule.condition().equals(Truth.TRUE);
         boolean converted =
                 switch (rule.action()) {
@@ -60,7 +60,7 @@ record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft
             return false;
         }
         JsonNode before = draft.keys.get("basic_auth");
-        draft.login(login.userlist());
+        draft.basicAuth(login.userlist());
         return before == null || before.equals(draft.keys.get("basic_auth"));
     }
 

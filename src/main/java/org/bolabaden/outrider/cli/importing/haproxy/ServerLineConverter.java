@@ -59,10 +59,10 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
                 defaults.addAll(own);
             }
         }
-        new ServerLineConverter(draft, http).say(servers);
+        new ServerLineConverter(draft, http).convert(servers);
     }
 
-    private void say(List<Server> all) {
+    private void convert(List<Server> all) {
         boolean weighted = all.stream().anyMatch(server -> server.options.has("weight"));
         List<Server> serving = new ArrayList<>();
         for (Server server : all) {
@@ -84,7 +84,7 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
                 draft.closeBecause("its servers differ in '" + name + "', and a service has one setting for all");
             }
         }
-        serving.stream().findFirst().ifPresent(first -> wire(first.options));
+        serving.stream().findFirst().ifPresent(first -> protocol(first.options));
     }
 
     private void backend(Server server, boolean weighted) {
@@ -111,7 +111,7 @@ record ServerLineConverter(ImportedServiceDraft draft, boolean http) {
                 : Optional.empty();
     }
 
-    private void wire(LineOptions options) {
+    private void protocol(LineOptions options) {
         boolean tls = options.has("ssl");
         boolean http2 =
                 options.get("proto").equals("h2") || (tls && options.get("alpn").equals("h2"));

@@ -10,10 +10,11 @@ import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 /**
  * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.
  *
- * @param meant what HAProxy does with the requests at which the ACLs for this host and path are aimed
- * @param fate a copy of {@code meant}, which collects comments on the other requests that the service will get
+ * @param intended what HAProxy does with the requests at which the ACLs for this host and path are aimed
+ * @param result a copy of {@code intended}, which collects comments on the other requests that the service will get
  */
-record ServiceImportCandidate(String host, String path, RequestSimulationResult meant, RequestSimulationResult fate) {
+record ServiceImportCandidate(
+        String host, String path, RequestSimulationResult intended, RequestSimulationResult result) {
     /**
      * Returns true if this service can also serve that more specific host or path, which then needs no service of its
      * own.
@@ -21,12 +22,12 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
     boolean standsFor(ServiceImportCandidate closer) {
         // Keep a separate service for a host with its own routing line in haproxy.cfg, even if a wildcard leads to the
         // same backend: health checks and certificates need the host's name.
-        boolean ownRoute = closer.meant.isServed()
+        boolean ownRoute = closer.intended.isServed()
                 && closer.path.isEmpty()
-                && !closer.meant.line().equals(meant.line());
-        return meant.isLike(closer.meant)
+                && !closer.intended.line().equals(intended.line());
+        return intended.isLike(closer.intended)
                 && !ownRoute
-                && (fate.draft().isClosed() || !closer.fate.draft().isClosed());
+                && (result.draft().isClosed() || !closer.result.draft().isClosed());
     }
 
     /**
@@ -34,17 +35,19 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
      * HAProxy treated them differently, the service gets a comment; if more strictly, it refuses all clients.
      */
     void alsoGets(String requests, RequestSimulationResult other) {
-        if (meant.isLike(other)) {
-            fate.draft().notes.addAll(other.draft().notes);
+        if (intended.isLike(other)) {
+            result.draft().notes.addAll(other.draft().notes);
             return;
         }
-        String note = "this service now also gets " + requests + "; in haproxy.cfg, " + other.told();
-        if (!fate.isServed()) {
-            fate.draft().notes.add("no backend gets " + requests + " any more; in haproxy.cfg, " + other.told());
-        } else if (other.isStricterThan(fate)) {
-            fate.draft().closeBecause(note);
+        String note = "this service now also gets " + requests + "; in haproxy.cfg, " + other.description();
+        if (!result.isServed()) {
+            result.draft()
+                    .notes
+                    .add("no backend gets " + requests + " any more; in haproxy.cfg, " + other.description());
+        } else if (other.isStricterThan(result)) {
+            result.draft().closeBecause(note);
         } else {
-            fate.draft().notes.add(note);
+            result.draft().notes.add(note);
         }
     }
 
@@ -53,9 +56,9 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
      * a service of their own they would reach that of a wildcard host or a shorter path.
      */
     void refuseInside(ServiceImportCandidate wider) {
-        ImportedServiceDraft draft = fate.draft();
-        draft.backends.addAll(wider.fate.draft().backends);
-        draft.keys.setAll(wider.fate.draft().keys.deepCopy().retain("port", "certificate"));
+        ImportedServiceDraft draft = result.draft();
+        draft.backends.addAll(wider.result.draft().backends);
+        draft.keys.setAll(wider.result.draft().keys.deepCopy().retain("port", "certificate"));
         draft.list("allow", List.of(ImportedServiceDraft.NO_CLIENT));
         draft.notes.add(
                 "'allow' blocks all clients on purpose, so that these requests do not fall through to a broader service");
@@ -64,14 +67,14 @@ record ServiceImportCandidate(String host, String path, RequestSimulationResult 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
     ImportedServiceDraft draft(String file, HaproxyFrontendPort listener, RuleScope scope) {
         ProxySection frontend = listener.frontend().section();
-        String name = fate.isServed() ? fate.backend() : frontend.name();
-        int line = fate.line().map(Line::number).orElse(frontend.number());
+        String name = result.isServed() ? result.backend() : frontend.name();
+        int line = result.line().map(Line::number).orElse(frontend.number());
         ImportedServiceDraft draft = new ImportedServiceDraft(
                 HaproxyConfigImporter.place(name, file, line),
                 frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name,
                 scope);
         draft.pool = name;
-        draft.adopt(fate.draft());
+        draft.adopt(result.draft());
         JsonNode stripped = draft.keys.remove(RuleToServiceConverter.STRIPPED);
         if (stripped != null && scope.paths().equals(List.of(stripped.asText()))) {
             draft.keys.put("strip_path", true);

@@ -7,8 +7,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
- * Converts Traefik's address lists and auth middlewares into keys of services.yaml. Each method returns false if the key cannot
- * express the middleware.
+ * Converts Traefik's address lists and auth middlewares into keys of services.yaml. Each method returns false if the
+ * key cannot express the middleware.
  */
 record AuthMiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {
     boolean allow(String name, UnconvertedKeyTracker keys) {
@@ -21,7 +21,7 @@ record AuthMiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraf
         return true;
     }
 
-    boolean login(Middleware one, String name, UnconvertedKeyTracker keys) {
+    boolean basicAuth(Middleware middleware, String name, UnconvertedKeyTracker keys) {
         keys.harmless("realm");
         if (keys.take("removeHeader").exists()) {
             draft.mapping("request_headers").put("Authorization", "");
@@ -30,8 +30,12 @@ record AuthMiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraf
         if (keys.take("users").exists() || file.isEmpty()) {
             // Two middlewares whose names give the same file name must not share one file of users.
             boolean namesake = sources.config.http().middlewares().values().stream()
-                    .anyMatch(other -> !other.equals(one) && fileName(other).equals(fileName(one)));
-            draft.login(namesake ? name + "-" + Integer.toHexString(one.name().hashCode()) : name);
+                    .anyMatch(other ->
+                            !other.equals(middleware) && fileName(other).equals(fileName(middleware)));
+            draft.basicAuth(
+                    namesake
+                            ? name + "-" + Integer.toHexString(middleware.name().hashCode())
+                            : name);
         } else {
             draft.keys.put("basic_auth", file);
         }
@@ -46,7 +50,7 @@ record AuthMiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraf
      * Converts a forwardAuth middleware. Both proxies ask the auth server before they change a request, so if an
      * earlier middleware changes it, the imported service refuses all clients.
      */
-    boolean ask(String name, UnconvertedKeyTracker keys) {
+    boolean forwardAuth(String name, UnconvertedKeyTracker keys) {
         boolean changed = draft.keys.has("strip_path")
                 || !new TraefikConfigTree(draft.keys)
                         .at("request_headers")

@@ -23,7 +23,7 @@ record ConvertedRouter(
         ImportedServiceDraft draft,
         Optional<String> leftOut) {
     /** The keys by which a service refuses or redirects a request. */
-    private static final List<String> GUARDS = List.of(
+    private static final List<String> ACCESS_KEYS = List.of(
             "/allow", "/basic_auth", "/forward_auth", "/rate_limit", "/max_body", "/redirects", "/https/options");
 
     ConvertedRouter leave(String reason) {
@@ -58,11 +58,11 @@ record ConvertedRouter(
      * Returns true if this router has a protection that the service imported from {@code other} lacks: it refuses or
      * redirects more requests, or overwrites a request header for the same servers.
      */
-    boolean asksMoreThan(ConvertedRouter other) {
+    boolean isStricterThan(ConvertedRouter other) {
         Predicate<String> differs = key ->
                 !draft.keys.at(key).isMissingNode() && !draft.keys.at(key).equals(other.draft.keys.at(key));
         return draft.isClosed()
-                || GUARDS.stream().anyMatch(differs)
+                || ACCESS_KEYS.stream().anyMatch(differs)
                 || (sharesServers(other) && differs.test("/request_headers"));
     }
 

@@ -32,7 +32,7 @@ record HeadersConverter(String name, UnconvertedKeyTracker keys, ImportedService
      * Converts the middleware, and always returns true. If a key is left unread, the imported service refuses all
      * clients.
      */
-    boolean say() {
+    boolean convert() {
         // These keys only say how the middleware recognises HTTPS, to which every service redirects.
         keys.harmless("forceSTSHeader sslRedirect sslTemporaryRedirect sslProxyHeaders hostsProxyHeaders");
         keys.dropped(DROPPED).forEach(key -> draft.lacks(key + " of " + name));

@@ -35,14 +35,14 @@ final class LoadBalancerConverter {
     }
 
     /** Returns false if Traefik answers these requests itself, or does not show their servers. */
-    static boolean hasServers(List<RouterChain> passages) {
-        return passages.stream()
+    static boolean hasServers(List<RouterChain> chains) {
+        return chains.stream()
                 .flatMap(chain -> chain.services().stream())
                 .anyMatch(service -> !service.servers().isEmpty());
     }
 
     /** Adds the Traefik router's servers to the imported service as backends, or returns why there are none. */
-    Optional<String> say(Router router) {
+    Optional<String> convert(Router router) {
         draft.pool = router.service();
         service(router.protocol(), router.service());
         boolean weighted = servers.stream().anyMatch(server -> server.weight.isPresent());
@@ -138,7 +138,7 @@ final class LoadBalancerConverter {
         }
         keys.dropped("loadBalancer.passiveHealthCheck").forEach(draft::lacks);
         check(keys.take("loadBalancer.healthCheck"));
-        transport.say(
+        transport.convert(
                 service.protocol(),
                 keys.take("loadBalancer.serversTransport").text(),
                 servers.stream().anyMatch(server -> server.scheme().equals("https")));

@@ -19,16 +19,16 @@ final class MiddlewareConverter {
     // The Traefik middleware types that the import can safely drop, since none of them keeps clients out.
     private static final Set<String> HARMLESS = Set.of("errors", "contenttype", "grpcweb", "circuitbreaker");
     // The keys of services.yaml that refuse or redirect requests, in the order in which Traefik and HAProxy apply them.
-    private static final List<String> GATES =
+    private static final List<String> ACCESS_KEYS =
             List.of("allow", "rate_limit", "redirects", "basic_auth", "forward_auth", "max_body");
     private static final Pattern MOVED_HOST =
             Pattern.compile("\\^?https\\??://([a-z0-9.-]+)/\\(\\.\\*\\)\\$? (https?://[^$ ]+)/\\$\\{?1}?");
 
-    private final AuthMiddlewareConverter logins;
+    private final AuthMiddlewareConverter auth;
     private final ImportedServiceDraft draft;
 
     MiddlewareConverter(MergedTraefikSources sources, ImportedServiceDraft draft) {
-        this.logins = new AuthMiddlewareConverter(sources, draft);
+        this.auth = new AuthMiddlewareConverter(sources, draft);
         this.draft = draft;
     }
 
@@ -40,47 +40,51 @@ final class MiddlewareConverter {
     }
 
     /** Converts the middlewares, given in the order in which a request passes them. */
-    void say(List<Middleware> middlewares) {
-        for (Middleware one : middlewares.stream().distinct().toList()) {
-            UnconvertedKeyTracker keys = new UnconvertedKeyTracker(one.settings());
-            String name = one.name().replaceFirst("@(file|docker)$", "");
-            if (convert(one, name, keys)) {
+    void convert(List<Middleware> middlewares) {
+        for (Middleware middleware : middlewares.stream().distinct().toList()) {
+            UnconvertedKeyTracker keys = new UnconvertedKeyTracker(middleware.settings());
+            String name = middleware.name().replaceFirst("@(file|docker)$", "");
+            if (convert(middleware, name, keys)) {
                 keys.rest().forEach(key -> draft.close(key + " of the middleware " + name));
             } else {
-                keep(one, name);
+                keep(middleware, name);
             }
-            one.unknownKeys().forEach(key -> draft.close(key + " of the middleware " + name));
+            middleware.unknownKeys().forEach(key -> draft.close(key + " of the middleware " + name));
         }
-        List<String> gates = new ArrayList<>(new TraefikConfigTree(draft.keys).keys());
-        gates.retainAll(GATES);
-        if (!gates.equals(
-                gates.stream().sorted(Comparator.comparing(GATES::indexOf)).toList())) {
+        List<String> accessKeys = new ArrayList<>(new TraefikConfigTree(draft.keys).keys());
+        accessKeys.retainAll(ACCESS_KEYS);
+        if (!accessKeys.equals(accessKeys.stream()
+                .sorted(Comparator.comparing(ACCESS_KEYS::indexOf))
+                .toList())) {
             draft.lacks("the order of its middlewares; if two middlewares refuse a request, the client may now get"
                     + " a different error");
         }
     }
 
-    private void keep(Middleware one, String name) {
-        boolean inFile = !draft.isTcp() && one.name().matches("[A-Za-z0-9._-]+@file");
+    private void keep(Middleware middleware, String name) {
+        boolean inFile = !draft.isTcp() && middleware.name().matches("[A-Za-z0-9._-]+@file");
         if (inFile) {
-            draft.list("middlewares", List.of(one.name()));
+            draft.list("middlewares", List.of(middleware.name()));
             draft.notes.add(
                     "keep the middleware " + name + " defined in Traefik: only Traefik applies it, HAProxy does not");
         }
-        if (!HARMLESS.contains(one.type())) {
+        if (!HARMLESS.contains(middleware.type())) {
             draft.close("the middleware " + name + " ("
-                    + (one.definition().exists() ? one.type() : "not defined in the imported configuration") + ")");
+                    + (middleware.definition().exists()
+                            ? middleware.type()
+                            : "not defined in the imported configuration")
+                    + ")");
         } else if (!inFile) {
             draft.lacks(name + "; define this middleware in Traefik's file provider, and list it under 'middlewares'");
         }
     }
 
-    private boolean convert(Middleware one, String name, UnconvertedKeyTracker keys) {
-        if (one.type().matches("ipallowlist|ipwhitelist")) {
-            return logins.allow(name, keys);
+    private boolean convert(Middleware middleware, String name, UnconvertedKeyTracker keys) {
+        if (middleware.type().matches("ipallowlist|ipwhitelist")) {
+            return auth.allow(name, keys);
         }
         return !draft.isTcp()
-                && switch (one.type()) {
+                && switch (middleware.type()) {
                     case "retry" -> {
                         // Traefik's retry middleware needs no key in services.yaml: Outrider configures retries for
                         // every service in both proxies.
@@ -92,7 +96,7 @@ final class MiddlewareConverter {
                     }
                     case "redirectscheme" -> {
                         keys.harmless("scheme port permanent");
-                        yield sendsToHttps(one);
+                        yield sendsToHttps(middleware);
                     }
                     case "compress" -> {
                         keys.dropped(
@@ -101,12 +105,12 @@ final class MiddlewareConverter {
                         draft.keys.put("compress", true);
                         yield true;
                     }
-                    case "basicauth" -> !draft.keys.has("basic_auth") && logins.login(one, name, keys);
-                    case "forwardauth" -> !draft.keys.has("forward_auth") && logins.ask(name, keys);
+                    case "basicauth" -> !draft.keys.has("basic_auth") && auth.basicAuth(middleware, name, keys);
+                    case "forwardauth" -> !draft.keys.has("forward_auth") && auth.forwardAuth(name, keys);
                     case "ratelimit" -> !draft.keys.has("rate_limit") && limit(keys);
                     case "buffering" -> !draft.keys.has("max_body") && bound(name, keys);
                     case "stripprefix" -> !draft.keys.has("strip_path") && strip(keys);
-                    case "headers" -> new HeadersConverter(name, keys, draft).say();
+                    case "headers" -> new HeadersConverter(name, keys, draft).convert();
                     case "redirectregex" -> redirect(keys);
                     default -> false;
                 };

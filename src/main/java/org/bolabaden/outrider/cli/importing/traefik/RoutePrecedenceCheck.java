@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 
 /**
  * Compares which router or service gets a request before and after the import. Traefik asks its routers by priority;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
  * refuse all clients. Any other difference is a comment.
  */
 final class RoutePrecedenceCheck {
-    private record Claim(ConvertedRouter route, HostPattern host, String path) {}
+    private record Claim(ConvertedRouter router, HostPattern host, String path) {}
 
     private static final Comparator<Claim> CLOSEST_FIRST =
             Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
@@ -37,55 +37,55 @@ final class RoutePrecedenceCheck {
      * Finds the requests that would go elsewhere after the import. The services concerned get a comment, or are made to
      * refuse all clients.
      */
-    static void compare(List<ConvertedRouter> routes) {
-        RoutePrecedenceCheck order = new RoutePrecedenceCheck();
-        List<ConvertedRouter> byPriority = routes.stream()
+    static void compare(List<ConvertedRouter> routers) {
+        RoutePrecedenceCheck check = new RoutePrecedenceCheck();
+        List<ConvertedRouter> byPriority = routers.stream()
                 .sorted(Comparator.comparingLong(ConvertedRouter::priority).reversed())
                 .toList();
-        for (String host : TraefikSampleRequests.hosts(routes)) {
-            List<Claim> claims = routes.stream()
-                    .flatMap(route -> claims(route, host))
+        for (String host : TraefikSampleRequests.hosts(routers)) {
+            List<Claim> claims = routers.stream()
+                    .flatMap(router -> claims(router, host))
                     .sorted(CLOSEST_FIRST)
                     .toList();
             List<ConvertedRouter> near = byPriority.stream()
-                    .filter(route -> route.rule().mayTake(host)
-                            || route.rule().takesUnnamedHosts()
-                            || claims.stream().anyMatch(claim -> claim.route.equals(route)))
+                    .filter(router -> router.rule().mayTake(host)
+                            || router.rule().takesUnnamedHosts()
+                            || claims.stream().anyMatch(claim -> claim.router.equals(router)))
                     .toList();
-            TraefikSampleRequests.paths(near).forEach(path -> order.compare(near, claims, host, path));
+            TraefikSampleRequests.paths(near).forEach(path -> check.compare(near, claims, host, path));
         }
-        order.remarks.forEach(Runnable::run);
+        check.remarks.forEach(Runnable::run);
     }
 
-    private static Stream<Claim> claims(ConvertedRouter route, String host) {
-        RuleScope scope = route.draft().scope;
+    private static Stream<Claim> claims(ConvertedRouter router, String host) {
+        RuleScope scope = router.draft().scope;
         return scope.hosts().stream()
                 .map(HostPattern::new)
-                .filter(pattern -> route.isImported() && pattern.takes(host))
+                .filter(pattern -> router.isImported() && pattern.takes(host))
                 .flatMap(pattern -> (scope.paths().isEmpty() ? Stream.of("") : scope.paths().stream())
-                        .map(path -> new Claim(route, pattern, path)));
+                        .map(path -> new Claim(router, pattern, path)));
     }
 
     private void compare(List<ConvertedRouter> near, List<Claim> claims, String host, String path) {
         Optional<ConvertedRouter> ours = claims.stream()
-                .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
-                .map(Claim::route)
+                .filter(claim -> !claim.router.isTcp() && (path + "/").startsWith(claim.path + "/"))
+                .map(Claim::router)
                 .findFirst();
         // Check the routing before and after the import for the closest http service and for every matching tcp
         // service, since each tcp service gets a port of its own.
-        Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(ConvertedRouter::isTcp))
+        Stream.concat(ours.stream(), claims.stream().map(Claim::router).filter(ConvertedRouter::isTcp))
                 .forEach(service -> served(service, near, host, path));
-        for (ConvertedRouter route : near) {
-            if (route.isImported()
-                    && !route.isTcp()
-                    && !ours.equals(Optional.of(route))
-                    && takers(near, route.entryPoints().getFirst(), route, host, path)
-                            .contains(route)) {
+        for (ConvertedRouter router : near) {
+            if (router.isImported()
+                    && !router.isTcp()
+                    && !ours.equals(Optional.of(router))
+                    && takers(near, router.entryPoints().getFirst(), router, host, path)
+                            .contains(router)) {
                 String place = place(host, path);
                 once(
-                        route,
+                        router,
                         "lost",
-                        () -> route.draft()
+                        () -> router.draft()
                                 .notes
                                 .add("its Traefik router also matched requests such as " + place + ", which "
                                         + ours.map(other -> "now go to " + other.name())
@@ -96,17 +96,17 @@ final class RoutePrecedenceCheck {
 
     private void served(ConvertedRouter ours, List<ConvertedRouter> near, String host, String path) {
         List<ConvertedRouter> takers = takers(near, ours.entryPoints().getFirst(), ours, host, path);
-        boolean taken = takers.stream().anyMatch(one -> TraefikSampleRequests.answer(one, host, path) == Answer.YES);
+        boolean taken = takers.stream().anyMatch(one -> TraefikSampleRequests.answer(one, host, path) == Match.YES);
         String place = place(host, path);
         if (!taken) {
             untaken(ours, host, path);
         }
         for (ConvertedRouter other : takers) {
-            boolean replica = other.router().name().equals(ours.router().name());
-            if (other.equals(ours) || (replica && other.rule().equals(ours.rule()) && !other.asksMoreThan(ours))) {
+            boolean copy = other.router().name().equals(ours.router().name());
+            if (other.equals(ours) || (copy && other.rule().equals(ours.rule()) && !other.isStricterThan(ours))) {
                 continue;
             }
-            if (other.asksMoreThan(ours) || (!other.isImported() && !other.sharesServers(ours))) {
+            if (other.isStricterThan(ours) || (!other.isImported() && !other.sharesServers(ours))) {
                 if (!redirectSlash(ours, host, path)) {
                     once(
                             ours,
@@ -142,8 +142,8 @@ final class RoutePrecedenceCheck {
      */
     private boolean redirectSlash(ConvertedRouter ours, String host, String path) {
         boolean fits = ours.draft().scope.paths().contains(path)
-                && TraefikSampleRequests.answer(ours, host, path) == Answer.NO
-                && TraefikSampleRequests.answer(ours, host, path + "/") == Answer.YES;
+                && TraefikSampleRequests.answer(ours, host, path) == Match.NO
+                && TraefikSampleRequests.answer(ours, host, path + "/") == Match.YES;
         if (fits) {
             once(ours, path, () -> {
                 ours.draft().mapping("redirects").put(path, path + "/");
@@ -167,35 +167,35 @@ final class RoutePrecedenceCheck {
             String path) {
         List<ConvertedRouter> takers = new ArrayList<>();
         long lowest = Long.MIN_VALUE;
-        for (ConvertedRouter route : byPriority) {
-            Answer response = route.entryPoints().stream().anyMatch(entryPoint::isSame)
-                    ? TraefikSampleRequests.answer(route, host, path)
-                    : Answer.NO;
-            if (response == Answer.NO) {
+        for (ConvertedRouter router : byPriority) {
+            Match answer = router.entryPoints().stream().anyMatch(entryPoint::isSame)
+                    ? TraefikSampleRequests.answer(router, host, path)
+                    : Match.NO;
+            if (answer == Match.NO) {
                 continue;
             }
-            if (route.isTcp() != like.isTcp()) {
+            if (router.isTcp() != like.isTcp()) {
                 // Priorities do not apply between TCP and HTTP routers: Traefik gives the connection to the TCP router,
                 // unless an HTTPS router names the host.
-                if (route.isTcp()
+                if (router.isTcp()
                         && (!entryPoint.tls()
                                 || (!like.rule().hosts().contains(host)
-                                        && !route.rule().hosts().isEmpty()))) {
-                    takers.add(route);
+                                        && !router.rule().hosts().isEmpty()))) {
+                    takers.add(router);
                 }
-            } else if (route.priority() >= lowest) {
-                takers.add(route);
+            } else if (router.priority() >= lowest) {
+                takers.add(router);
                 // Rule out routers of lower priority only if this one was fully converted. Otherwise it may be invalid,
                 // and Traefik may have used the next one.
-                boolean works = route.isImported() && !route.draft().isClosed();
-                lowest = response == Answer.YES && works ? route.priority() : lowest;
+                boolean works = router.isImported() && !router.draft().isClosed();
+                lowest = answer == Match.YES && works ? router.priority() : lowest;
             }
         }
         return takers;
     }
 
-    private void once(ConvertedRouter route, Object about, Runnable remark) {
-        if (remarked.add(List.of(route.draft(), about))) {
+    private void once(ConvertedRouter router, Object about, Runnable remark) {
+        if (remarked.add(List.of(router.draft(), about))) {
             remarks.add(remark);
         }
     }

@@ -57,7 +57,7 @@ final class RouterReader {
                 source.absent()
                         .or(reader::idle)
                         .or(() -> reader.redirect())
-                        .or(rule::fault)
+                        .or(rule::error)
                         .or(() -> leftOut));
     }
 
@@ -75,13 +75,13 @@ final class RouterReader {
 
     private Optional<String> redirect() {
         return !entryPoints.getFirst().tls()
-                        && passages().getFirst().middlewares().stream().anyMatch(MiddlewareConverter::sendsToHttps)
+                        && chains().getFirst().middlewares().stream().anyMatch(MiddlewareConverter::sendsToHttps)
                 ? Optional.of("it only redirects HTTP to HTTPS, which Outrider does for every service")
                 : Optional.empty();
     }
 
-    private List<RouterChain> passages() {
-        return sources.chains.passages(
+    private List<RouterChain> chains() {
+        return sources.chains.chainsOf(
                 router, entryPoints.isEmpty() ? "" : entryPoints.getFirst().entryPoint());
     }
 
@@ -89,24 +89,24 @@ final class RouterReader {
     private Optional<String> convert() {
         keys.harmless(ELSEWHERE + " observability tls.domains");
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
-        List<RouterChain> passages = passages();
-        List<Middleware> middlewares = passages.getFirst().middlewares();
-        new MiddlewareConverter(sources, draft).say(middlewares);
-        if (passages.stream().anyMatch(chain -> !chain.middlewares().equals(middlewares))) {
+        List<RouterChain> chains = chains();
+        List<Middleware> middlewares = chains.getFirst().middlewares();
+        new MiddlewareConverter(sources, draft).convert(middlewares);
+        if (chains.stream().anyMatch(chain -> !chain.middlewares().equals(middlewares))) {
             draft.close("middlewares that apply to only some of the router's Traefik services");
         }
-        Stream.<ConfigElement>concat(Stream.of(router), passages.stream().flatMap(RouterReader::elements))
+        Stream.<ConfigElement>concat(Stream.of(router), chains.stream().flatMap(RouterReader::elements))
                 .distinct()
-                .forEach(this::doubt);
+                .forEach(this::closeIfUncertain);
         Optional<EntryPoint> entryPoint = entryPoints.stream()
                 .findFirst()
                 .map(first -> sources.settings.entryPoints().get(first.entryPoint()));
-        entryPoint.ifPresent(known -> UnconvertedEntryPointSettings.say(known, draft));
+        entryPoint.ifPresent(known -> UnconvertedEntryPointSettings.convert(known, draft));
         entryPoints.stream().findFirst().ifPresent(this::entryPoint);
         tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
         keys.rest().forEach(key -> draft.close("the setting '" + key + "' of its Traefik router"));
-        Optional<String> leftOut = new LoadBalancerConverter(sources, draft).say(router);
-        if (leftOut.isPresent() && draft.backends.isEmpty() && !LoadBalancerConverter.hasServers(passages)) {
+        Optional<String> leftOut = new LoadBalancerConverter(sources, draft).convert(router);
+        if (leftOut.isPresent() && draft.backends.isEmpty() && !LoadBalancerConverter.hasServers(chains)) {
             draft.close("the middleware or internal service that responds instead of a backend server");
         }
         if (middlewares.stream().anyMatch(MiddlewareConverter::sendsToHttps)
@@ -120,7 +120,7 @@ final class RouterReader {
         return Stream.concat(chain.middlewares().stream(), chain.services().stream());
     }
 
-    private void doubt(ConfigElement element) {
+    private void closeIfUncertain(ConfigElement element) {
         if (sources.isContested(router.protocol(), element)) {
             draft.close(element.name() + ", which is defined twice in different ways");
         }
@@ -171,8 +171,8 @@ final class RouterReader {
                 + inherited.at("certResolver").text();
         String options =
                 keys.take("tls.options").text() + inherited.at("options").text();
-        boolean passed = tcp && keys.take("tls.passthrough").exists();
-        if (passed || entryPoints.isEmpty() || !entryPoints.getFirst().tls()) {
+        boolean passthrough = tcp && keys.take("tls.passthrough").exists();
+        if (passthrough || entryPoints.isEmpty() || !entryPoints.getFirst().tls()) {
             return;
         }
         if (tcp) {

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.fleet.traefik.model.RuleException;
  *
  * @param scope its hosts and paths; a placeholder if it has an error
  * @param taken every request that the router may take, however little of its rule can be read
- * @param fault why services.yaml cannot express the rule
+ * @param error why services.yaml cannot express the rule
  */
-record RouterRule(RuleScope scope, Rule taken, Optional<String> fault) {
+record RouterRule(RuleScope scope, Rule taken, Optional<String> error) {
     private static final RuleScope NOWHERE = new RuleScope(List.of("*"), List.of());
     private static final Rule NOTHING = new Rule.Any(List.of());
     private static final Rule UNKNOWN = Rule.Matcher.of("unknown", List.of("?"));
@@ -50,8 +50,8 @@ record RouterRule(RuleScope scope, Rule taken, Optional<String> fault) {
         }
     }
 
-    private static RouterRule failed(Rule taken, String fault) {
-        return new RouterRule(NOWHERE, taken, Optional.of(fault));
+    private static RouterRule failed(Rule taken, String error) {
+        return new RouterRule(NOWHERE, taken, Optional.of(error));
     }
 
     /**

@@ -16,7 +16,7 @@ record ServersTransportConverter(MergedTraefikSources sources, ImportedServiceDr
      *
      * @param https whether a server speaks TLS
      */
-    void say(Protocol protocol, String name, boolean https) {
+    void convert(Protocol protocol, String name, boolean https) {
         boolean usual = name.matches("|default(@internal)?");
         TraefikConfigTree transport = usual ? TraefikConfigTree.MISSING : sources.transport(protocol, name);
         if (usual && protocol == Protocol.HTTP && https) {
@@ -25,12 +25,12 @@ record ServersTransportConverter(MergedTraefikSources sources, ImportedServiceDr
             draft.lacks("the serversTransport " + name);
         }
         UnconvertedKeyTracker keys = new UnconvertedKeyTracker(transport);
-        List<String> authorities = keys.take("rootCAs").texts();
+        List<String> cas = keys.take("rootCAs").texts();
         if (keys.take("insecureSkipVerify").exists()) {
             draft.mapping("tls").put("verify", false);
-        } else if (!authorities.isEmpty()) {
-            draft.mapping("tls").put("ca", authorities.getFirst());
-            authorities.stream().skip(1).findAny().ifPresent(more -> draft.lacks("all rootCAs but the first"));
+        } else if (!cas.isEmpty()) {
+            draft.mapping("tls").put("ca", cas.getFirst());
+            cas.stream().skip(1).findAny().ifPresent(more -> draft.lacks("all rootCAs but the first"));
         }
         keys.dropped("serverName")
                 .forEach(key ->

@@ -46,19 +46,19 @@ public final class TraefikConfigImporter {
                 .collect(Collectors.toSet());
         TraefikConfigSource api = running.source(names);
         MergedTraefikSources sources = new MergedTraefikSources(settings, written, api);
-        List<ConvertedRouter> routes = placed(Stream.concat(written.stream(), Stream.of(api))
+        List<ConvertedRouter> routers = placed(Stream.concat(written.stream(), Stream.of(api))
                 .flatMap(source -> routers(source).map(router -> RouterReader.read(sources, source, router)))
                 .toList());
-        RoutePrecedenceCheck.compare(routes);
+        RoutePrecedenceCheck.compare(routers);
         List<ImportResult> found = new ArrayList<>();
-        for (ConvertedRouter route : routes) {
-            unread.forEach(route.draft()::close);
-            found.add(route.isImported() ? route.draft() : leftOut(route));
+        for (ConvertedRouter router : routers) {
+            unread.forEach(router.draft()::close);
+            found.add(router.isImported() ? router.draft() : leftOut(router));
         }
         written.forEach(source -> found.addAll(
                 source.others().stream().map(one -> closed(one, unread)).toList()));
         unread.forEach(what -> found.add(new LeftOut("could not be imported", what)));
-        if (routes.stream().anyMatch(ConvertedRouter::isImported)) {
+        if (routers.stream().anyMatch(ConvertedRouter::isImported)) {
             found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningTraefikConfig.NONE)));
         }
         return found.stream().distinct().toList();
@@ -73,10 +73,10 @@ public final class TraefikConfigImporter {
      * Excludes from the import each router whose service would be invalid in services.yaml. Of several routers for one
      * host and path only one is imported: preferably at a public entry point, then with TLS, then of highest priority.
      */
-    private static List<ConvertedRouter> placed(List<ConvertedRouter> routes) {
+    private static List<ConvertedRouter> placed(List<ConvertedRouter> routers) {
         Map<String, ConvertedRouter> owners = new HashMap<>();
         List<ConvertedRouter> placed = new ArrayList<>();
-        for (ConvertedRouter route : routes.stream()
+        for (ConvertedRouter router : routers.stream()
                 .sorted(Comparator.comparing((ConvertedRouter one) -> one.entryPoints().stream()
                                 .noneMatch(at -> at.limit().isEmpty()))
                         .thenComparing(
@@ -84,31 +84,32 @@ public final class TraefikConfigImporter {
                         .thenComparing(Comparator.comparingLong(ConvertedRouter::priority)
                                 .reversed()))
                 .toList()) {
-            Optional<String> reason = !route.isImported()
+            Optional<String> reason = !router.isImported()
                     ? Optional.empty()
-                    : error(route.draft())
-                            .or(() -> places(route)
+                    : error(router.draft())
+                            .or(() -> places(router)
                                     .flatMap(place -> Optional.ofNullable(owners.get(place)).stream())
                                     .findFirst()
                                     .map(first -> first.name() + " matches the same requests"
-                                            + (first.sharesServers(route)
+                                            + (first.sharesServers(router)
                                                             && first.draft()
                                                                     .keys
-                                                                    .equals(route.draft().keys)
+                                                                    .equals(router.draft().keys)
                                                     ? ""
                                                     : ", with other settings")));
-            placed.add(reason.map(route::leave).orElse(route));
+            placed.add(reason.map(router::leave).orElse(router));
             if (placed.getLast().isImported()) {
-                places(route).forEach(place -> owners.put(place, route));
+                places(router).forEach(place -> owners.put(place, router));
             }
         }
         return placed;
     }
 
-    private static Stream<String> places(ConvertedRouter route) {
-        RuleScope scope = route.draft().scope;
-        return route.isTcp()
-                ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
+    private static Stream<String> places(ConvertedRouter router) {
+        RuleScope scope = router.draft().scope;
+        return router.isTcp()
+                ? Stream.of(
+                        "tcp " + router.router().shortName() + router.router().ruleText())
                 : scope.hosts().stream()
                         .flatMap(host -> scope.paths().isEmpty()
                                 ? Stream.of(host)
@@ -127,26 +128,27 @@ public final class TraefikConfigImporter {
         return RegistryTextValidator.error((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
-    private static ImportResult leftOut(ConvertedRouter route) {
-        List<String> middlewares = route.router().middlewares().stream()
+    private static ImportResult leftOut(ConvertedRouter converted) {
+        List<String> middlewares = converted.router().middlewares().stream()
                 .map(name -> name.replaceFirst("@(file|docker)$", ""))
                 .toList();
-        String router = route.router().shortName().replaceFirst("@[^@]*$", "");
-        boolean named = route.name().equals(route.draft().from());
+        String router = converted.router().shortName().replaceFirst("@[^@]*$", "");
+        boolean named = converted.name().equals(converted.draft().from());
         String with = middlewares.isEmpty() ? "" : "with " + String.join(", ", middlewares);
         String which = named ? with : ("router " + router + " " + with).strip();
         return new LeftOut(
-                route.draft().from(), route.leftOut().orElseThrow() + (which.isEmpty() ? "" : " (" + which + ")"));
+                converted.draft().from(),
+                converted.leftOut().orElseThrow() + (which.isEmpty() ? "" : " (" + which + ")"));
     }
 
-    private static ImportResult closed(ImportResult finding, List<String> unread) {
-        return finding instanceof ImportResult.ByPort one
+    private static ImportResult closed(ImportResult result, List<String> unread) {
+        return result instanceof ImportResult.ByPort one
                 ? new ImportResult.ByPort(
                         one.from(),
                         one.name(),
                         one.published(),
                         one.backend(),
                         Stream.concat(one.closedBy().stream(), unread.stream()).toList())
-                : finding;
+                : result;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 
 /**
  * The sample hosts and paths with which the import tries out Traefik's rules: one for each group of requests that the
@@ -23,11 +23,11 @@ final class TraefikSampleRequests {
 
     private TraefikSampleRequests() {}
 
-    static Set<String> hosts(List<ConvertedRouter> routes) {
+    static Set<String> hosts(List<ConvertedRouter> routers) {
         Set<String> hosts = new LinkedHashSet<>();
-        routes.forEach(route -> hosts.addAll(route.rule().hosts()));
-        List<HostPattern> patterns = routes.stream()
-                .flatMap(route -> route.draft().scope.hosts().stream())
+        routers.forEach(router -> hosts.addAll(router.rule().hosts()));
+        List<HostPattern> patterns = routers.stream()
+                .flatMap(router -> router.draft().scope.hosts().stream())
                 .distinct()
                 .map(HostPattern::new)
                 .toList();
@@ -70,10 +70,10 @@ final class TraefikSampleRequests {
         return host.replace(TWO_LABELS, "*.*").replace(ANY_LABEL, "*");
     }
 
-    static Set<String> paths(List<ConvertedRouter> routes) {
+    static Set<String> paths(List<ConvertedRouter> routers) {
         Set<String> paths = new LinkedHashSet<>(List.of("/"));
-        routes.stream()
-                .flatMap(route -> route.rule().matchers())
+        routers.stream()
+                .flatMap(router -> router.rule().matchers())
                 .filter(matcher -> matcher.name().startsWith("path"))
                 .map(matcher -> matcher.name().equals("pathregexp") ? beginning(matcher) : matcher.argument())
                 .filter(path -> path.startsWith("/"))
@@ -86,60 +86,58 @@ final class TraefikSampleRequests {
     }
 
     /** Returns whether the Traefik router's rule matches the requests that a sample host and path represent. */
-    static Answer answer(ConvertedRouter route, String host, String path) {
-        return answer(route.rule(), host, path, host.contains(ANY_LABEL) && isUnsampled(route, host));
+    static Match answer(ConvertedRouter router, String host, String path) {
+        return answer(router.rule(), host, path, host.contains(ANY_LABEL) && isUnsampled(router, host));
     }
 
     /**
      * Returns true if one sample host cannot show whether the router matches all names under a wildcard: its host
      * patterns could not be converted, or match only some of those names.
      */
-    private static boolean isUnsampled(ConvertedRouter route, String host) {
-        List<String> patterns = route.draft().scope.hosts();
+    private static boolean isUnsampled(ConvertedRouter router, String host) {
+        List<String> patterns = router.draft().scope.hosts();
         String ofOneLabel = host.replace(TWO_LABELS, ANY_LABEL);
         return patterns.equals(List.of("*"))
                 || patterns.stream()
-                        .filter(pattern -> !route.rule().mayTake(pattern.replace("*", ANY_LABEL)))
+                        .filter(pattern -> !router.rule().mayTake(pattern.replace("*", ANY_LABEL)))
                         .map(HostPattern::new)
-                        .anyMatch(
-                                narrow -> narrow.takes(host) || (narrow.takes(ofOneLabel) && takesDots(route, narrow)));
+                        .anyMatch(narrow ->
+                                narrow.takes(host) || (narrow.takes(ofOneLabel) && takesDots(router, narrow)));
     }
 
-    private static boolean takesDots(ConvertedRouter route, HostPattern pattern) {
+    private static boolean takesDots(ConvertedRouter router, HostPattern pattern) {
         return Stream.of("a.a", "0.0")
-                .anyMatch(labels -> route.rule().mayTake(pattern.text().replace("*", labels)));
+                .anyMatch(labels -> router.rule().mayTake(pattern.text().replace("*", labels)));
     }
 
     /**
      * Returns whether a Traefik rule matches a sample host and path. With {@code unsampled}, the host represents many
      * names that may match differently, so a host regexp gives "perhaps" unless it seems to match every name.
      */
-    private static Answer answer(Rule rule, String host, String path, boolean unsampled) {
+    private static Match answer(Rule rule, String host, String path, boolean unsampled) {
         return switch (rule) {
             case Rule.All all ->
                 all.parts().stream()
                         .map(part -> answer(part, host, path, unsampled))
-                        .min(Answer::compareTo)
-                        .orElse(Answer.YES);
+                        .min(Match::compareTo)
+                        .orElse(Match.YES);
             case Rule.Any any ->
                 any.parts().stream()
                         .map(part -> answer(part, host, path, unsampled))
-                        .max(Answer::compareTo)
-                        .orElse(Answer.NO);
+                        .max(Match::compareTo)
+                        .orElse(Match.NO);
             case Rule.Not not ->
                 switch (answer(not.part(), host, path, unsampled)) {
-                    case YES -> Answer.NO;
-                    case PERHAPS -> Answer.PERHAPS;
-                    case NO -> Answer.YES;
+                    case YES -> Match.NO;
+                    case PERHAPS -> Match.PERHAPS;
+                    case NO -> Match.YES;
                 };
             case Rule.Matcher one
-            when one.name().equals("pathregexp") -> path.startsWith(beginning(one)) ? Answer.PERHAPS : Answer.NO;
+            when one.name().equals("pathregexp") -> path.startsWith(beginning(one)) ? Match.PERHAPS : Match.NO;
             case Rule.Matcher one
             when unsampled && one.name().matches("host.*regexp") ->
-                one.answer(host, path) == Answer.YES && one.answer("a", path) == Answer.YES
-                        ? Answer.YES
-                        : Answer.PERHAPS;
-            case Rule.Matcher one -> one.answer(host, path);
+                one.match(host, path) == Match.YES && one.match("a", path) == Match.YES ? Match.YES : Match.PERHAPS;
+            case Rule.Matcher one -> one.match(host, path);
         };
     }
 

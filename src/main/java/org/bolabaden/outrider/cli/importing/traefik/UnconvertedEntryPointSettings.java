@@ -19,7 +19,7 @@ final class UnconvertedEntryPointSettings {
      * Adds a comment to the imported service for each entry point setting that it loses. If the setting may have kept
      * clients out, the service refuses all clients. Call this after the middlewares have been converted.
      */
-    static void say(EntryPoint entryPoint, ImportedServiceDraft draft) {
+    static void convert(EntryPoint entryPoint, ImportedServiceDraft draft) {
         String of = " of the entry point " + entryPoint.name();
         UnconvertedKeyTracker keys = new UnconvertedKeyTracker(entryPoint.definition());
         keys.harmless(ELSEWHERE + " " + HARMLESS);

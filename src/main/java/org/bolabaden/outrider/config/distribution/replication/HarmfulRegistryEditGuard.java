@@ -30,54 +30,54 @@ public record HarmfulRegistryEditGuard(
     @Override
     public Optional<SuspiciousRegistryChange> suspect(
             NodeSettings settings, Registry before, Registry after, boolean fresh) {
-        NodeListChangeGuard nodes = new NodeListChangeGuard(known.get(), before, after);
+        NodeListChangeGuard guard = new NodeListChangeGuard(known.get(), before, after);
         if (!byPeers.getAsBoolean()) {
-            return nodes.suspect();
+            return guard.suspect();
         }
         // The saved version was judged where it was made, or when it was fetched.
-        if (localVersion.edition().map(RegistryVersion::version).equals(Optional.of(after.version()))) {
+        if (localVersion.current().map(RegistryVersion::hash).equals(Optional.of(after.version()))) {
             return Optional.empty();
         }
-        return nodes.suspect()
-                .or(() -> dropsSelf(nodes, before.nameOf(settings.node())))
-                .or(() -> oldFile(nodes, fresh));
+        return guard.suspect()
+                .or(() -> dropsSelf(guard, before.nameOf(settings.node())))
+                .or(() -> oldFile(guard, fresh));
     }
 
-    private static Optional<SuspiciousRegistryChange> dropsSelf(NodeListChangeGuard nodes, NodeName self) {
-        return nodes.known().isFleet() && nodes.dropped().contains(self)
+    private static Optional<SuspiciousRegistryChange> dropsSelf(NodeListChangeGuard guard, NodeName self) {
+        return guard.known().isFleet() && guard.dropped().contains(self)
                 ? Optional.of(new SuspiciousRegistryChange("removes this node", "it lacks this node, " + self))
                 : Optional.empty();
     }
 
-    private Optional<SuspiciousRegistryChange> oldFile(NodeListChangeGuard nodes, boolean fresh) {
+    private Optional<SuspiciousRegistryChange> oldFile(NodeListChangeGuard guard, boolean fresh) {
         return localVersion
-                .lineage()
-                .ancestorWith(nodes.after().version())
-                .flatMap(old -> harm(nodes, old, fresh))
+                .ancestry()
+                .ancestorWith(guard.after().version())
+                .flatMap(old -> harm(guard, old, fresh))
                 .map(harm -> new SuspiciousRegistryChange(
                         "brings an old services.yaml back", "these files match an earlier version, and they " + harm));
     }
 
     /** Returns what going back to an earlier version would undo. A correction of the node list undoes none of these. */
-    private Optional<String> harm(NodeListChangeGuard nodes, RegistryVersion old, boolean fresh) {
-        List<NodeName> dropped = nodes.dropped();
+    private Optional<String> harm(NodeListChangeGuard guard, RegistryVersion old, boolean fresh) {
+        List<NodeName> dropped = guard.dropped();
         if (!dropped.isEmpty()) {
             return Optional.of("lack " + NodeListChangeGuard.named(dropped));
         }
         boolean beforeCommand = localVersion
-                .lineage()
+                .ancestry()
                 .commanded()
                 .filter(command -> command.replaces(old))
                 .isPresent();
-        if (beforeCommand && !nodes.before().nodes().equals(nodes.after().nodes())) {
+        if (beforeCommand && !guard.before().nodes().equals(guard.after().nodes())) {
             return Optional.of("would undo what an 'outrider node' command has changed since that version");
         }
-        return fresh && isParent(old, nodes.before()) ? Optional.empty() : lacking(nodes.before(), nodes.after());
+        return fresh && isParent(old, guard.before()) ? Optional.empty() : lacking(guard.before(), guard.after());
     }
 
     private boolean isParent(RegistryVersion old, Registry running) {
-        return localVersion.lineage().ancestors().stream()
-                .filter(one -> !one.version().equals(running.version()))
+        return localVersion.ancestry().ancestors().stream()
+                .filter(one -> !one.hash().equals(running.version()))
                 .findFirst()
                 .equals(Optional.of(old));
     }

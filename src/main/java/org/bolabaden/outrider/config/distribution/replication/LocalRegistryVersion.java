@@ -28,8 +28,8 @@ public final class LocalRegistryVersion {
     private final ConfigurationDirectory directory;
     private final Path held;
     private final Path incoming;
-    private volatile Optional<RegistryVersion> edition = Optional.empty();
-    private volatile RegistryVersionAncestry lineage = RegistryVersionAncestry.NONE;
+    private volatile Optional<RegistryVersion> current = Optional.empty();
+    private volatile RegistryVersionAncestry ancestry = RegistryVersionAncestry.NONE;
     // The readers of the saved version's files, for a comparison that does not unpack the version. Empty until the
     // first comparison.
     private Map<String, RegistryFileReadPermission> readers = Map.of();
@@ -42,23 +42,23 @@ public final class LocalRegistryVersion {
         this.directory = directory;
         this.held = DistributionSettings.home(stateDir).resolve("edition");
         this.incoming = held.resolveSibling("edition-incoming");
-        read(held).ifPresent(this::offer);
+        read(held).ifPresent(this::setCurrent);
     }
 
     /** A peer's version that may be written here, with the registry that it makes. */
-    record Offer(String text, RegistryVersionBundle files, Registry registry) {}
+    record Candidate(String text, RegistryVersionBundle bundle, Registry registry) {}
 
-    private void offer(RegistryVersionBundle saved) {
-        lineage = saved.lineage();
-        edition = Optional.of(saved.version());
+    private void setCurrent(RegistryVersionBundle saved) {
+        ancestry = saved.ancestry();
+        current = Optional.of(saved.version());
     }
 
-    RegistryVersionAncestry lineage() {
-        return lineage;
+    RegistryVersionAncestry ancestry() {
+        return ancestry;
     }
 
-    Optional<RegistryVersion> edition() {
-        return edition;
+    Optional<RegistryVersion> current() {
+        return current;
     }
 
     /** Returns the version's text, as it is sent to peers. */
@@ -73,7 +73,7 @@ public final class LocalRegistryVersion {
      * @param commanded whether a command has made the edit
      */
     void note(LoadedRegistry loaded, NodeSettings settings, long above, boolean commanded) throws IOException {
-        if (edition.filter(known -> known.version().equals(loaded.registry().version()))
+        if (current.filter(known -> known.hash().equals(loaded.registry().version()))
                 .isEmpty()) {
             Map<String, RegistryFileReadPermission> now = new TreeMap<>();
             for (String name : loaded.contents().keySet()) {
@@ -90,9 +90,10 @@ public final class LocalRegistryVersion {
      * closes the files that an earlier release has left more open than the saved version says.
      */
     void noteReaders(NodeSettings settings) throws IOException {
-        if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
+        if (readers.isEmpty() || !readers.equals(narrowest(readers.keySet(), readers, settings))) {
             RegistryVersionBundle own = own();
-            Map<String, RegistryFileReadPermission> now = fewest(own.contents().keySet(), own.readers(), settings);
+            Map<String, RegistryFileReadPermission> now =
+                    narrowest(own.contents().keySet(), own.readers(), settings);
             for (Map.Entry<String, RegistryFileReadPermission> file : now.entrySet()) {
                 new RegistryVersionWriter(base(settings)).close(file.getKey(), file.getValue());
             }
@@ -103,7 +104,7 @@ public final class LocalRegistryVersion {
         }
     }
 
-    private static Map<String, RegistryFileReadPermission> fewest(
+    private static Map<String, RegistryFileReadPermission> narrowest(
             Set<String> names, Map<String, RegistryFileReadPermission> known, NodeSettings settings)
             throws IOException {
         Map<String, RegistryFileReadPermission> now = new TreeMap<>();
@@ -118,7 +119,7 @@ public final class LocalRegistryVersion {
 
     private void save(RegistryVersionBundle next) throws IOException {
         AtomicFile.keep(held, RegistryVersionCodec.write(next).getBytes(StandardCharsets.US_ASCII));
-        offer(next);
+        setCurrent(next);
         readers = next.readers();
     }
 
@@ -136,20 +137,20 @@ public final class LocalRegistryVersion {
      *
      * @throws IOException if it may not be written here, with the reason
      */
-    Optional<Offer> tryOut(String text, NodeSettings settings) throws IOException {
-        RegistryVersionBundle offered = RegistryVersionCodec.read(text);
+    Optional<Candidate> validate(String text, NodeSettings settings) throws IOException {
+        RegistryVersionBundle fetched = RegistryVersionCodec.read(text);
         RegistryVersionBundle own = own();
-        if (!offered.version().replaces(own.version())) {
+        if (!fetched.version().replaces(own.version())) {
             return Optional.empty();
         }
-        PeerRegistryValidator refusal =
+        PeerRegistryValidator validator =
                 new PeerRegistryValidator(directory, settings, held.resolveSibling("edition-trial"));
-        return Optional.of(new Offer(text, offered, refusal.tryOut(offered, own)));
+        return Optional.of(new Candidate(text, fetched, validator.validate(fetched, own)));
     }
 
     /** Saves a peer's registry. {@link #finish} writes its files. */
-    void accept(Offer offer) throws IOException {
-        AtomicFile.keep(incoming, offer.text().getBytes(StandardCharsets.US_ASCII));
+    void accept(Candidate candidate) throws IOException {
+        AtomicFile.keep(incoming, candidate.text().getBytes(StandardCharsets.US_ASCII));
     }
 
     boolean isUnfinished() {
@@ -175,7 +176,7 @@ public final class LocalRegistryVersion {
                     next.get().descendsFrom(before.version()),
                     writer.replace(before, next.get())));
             AtomicFile.keep(held, Files.readAllBytes(incoming));
-            offer(next.get());
+            setCurrent(next.get());
             readers = next.get().readers();
         }
         Files.deleteIfExists(incoming);
@@ -185,7 +186,7 @@ public final class LocalRegistryVersion {
     RegistryVersionBundle own() throws IOException {
         Optional<RegistryVersionBundle> own = read(held);
         if (own.isEmpty()) {
-            edition = Optional.empty();
+            current = Optional.empty();
             throw new NoSuchFileException(held.toString(), null, "is missing or corrupt, and is recreated");
         }
         return own.get();

@@ -42,43 +42,43 @@ sealed interface PeerRegistryAcceptanceDecision {
     static PeerRegistryAcceptanceDecision of(
             RegistryVersionBundle own,
             Registry running,
-            LocalRegistryVersion.Offer offer,
+            LocalRegistryVersion.Candidate candidate,
             KnownNodes known,
             boolean listed,
             boolean mayOutbid) {
-        RegistryVersionBundle offered = offer.files();
-        if (!listed && !offered.lineage().ancestors().contains(own.version())) {
+        RegistryVersionBundle incoming = candidate.bundle();
+        if (!listed && !incoming.ancestry().ancestors().contains(own.version())) {
             return new Ignore();
         }
-        NodeListChangeGuard change = new NodeListChangeGuard(known, running, offer.registry());
-        if (mayOutbid && isRival(own, offered) && isWorse(own, offered, change)) {
+        NodeListChangeGuard guard = new NodeListChangeGuard(known, running, candidate.registry());
+        if (mayOutbid && isRival(own, incoming) && isWorse(own, incoming, guard)) {
             return new Outbid();
         }
-        return offered.lineage().guarded()
+        return incoming.ancestry().guarded()
                 ? new Take()
-                : change.suspect()
+                : guard.suspect()
                         .<PeerRegistryAcceptanceDecision>map(held -> new Refuse(held.why()))
                         .orElseGet(Take::new);
     }
 
     // Files that a node has found, as in a backup, never compete with edits.
-    private static boolean isRival(RegistryVersionBundle own, RegistryVersionBundle offered) {
-        return !offered.isMadeFrom(own.version())
-                && !offered.hasCommandUnknownTo(own)
-                && (own.version().generation() > 1 || offered.version().generation() == 1);
+    private static boolean isRival(RegistryVersionBundle own, RegistryVersionBundle incoming) {
+        return !incoming.isMadeFrom(own.version())
+                && !incoming.hasCommandUnknownTo(own)
+                && (own.version().generation() > 1 || incoming.version().generation() == 1);
     }
 
     private static boolean isWorse(
-            RegistryVersionBundle own, RegistryVersionBundle offered, NodeListChangeGuard change) {
-        KnownNodes known = change.known();
-        boolean cutsOff = change.dropped().stream().anyMatch(known.alive()::contains)
-                || change.falseAddress().isPresent();
-        boolean bringsBack = own.hasCommandUnknownTo(offered)
-                && change.after().nodes().keySet().stream().anyMatch(known.removed()::contains);
+            RegistryVersionBundle own, RegistryVersionBundle incoming, NodeListChangeGuard guard) {
+        KnownNodes known = guard.known();
+        boolean cutsOff = guard.dropped().stream().anyMatch(known.alive()::contains)
+                || guard.falseAddress().isPresent();
+        boolean bringsBack = own.hasCommandUnknownTo(incoming)
+                && guard.after().nodes().keySet().stream().anyMatch(known.removed()::contains);
         return (cutsOff || bringsBack)
-                && change.before()
+                && guard.before()
                         .services()
                         .keySet()
-                        .containsAll(change.after().services().keySet());
+                        .containsAll(guard.after().services().keySet());
     }
 }

@@ -34,27 +34,27 @@ record PeerRegistryValidator(ConfigurationDirectory directory, NodeSettings sett
      *
      * @throws IOException with the reason and the remedy, if it is refused
      */
-    Registry tryOut(RegistryVersionBundle offered, RegistryVersionBundle held) throws IOException {
-        Optional<String> fault = filesFault(offered, held);
+    Registry validate(RegistryVersionBundle incoming, RegistryVersionBundle held) throws IOException {
+        Optional<String> fault = filesFault(incoming, held);
         if (fault.isPresent()) {
             throw new IOException(fault.get());
         }
-        return load(offered);
+        return load(incoming);
     }
 
-    private Optional<String> filesFault(RegistryVersionBundle offered, RegistryVersionBundle held) throws IOException {
-        if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
+    private Optional<String> filesFault(RegistryVersionBundle incoming, RegistryVersionBundle held) throws IOException {
+        if (!incoming.source().equals(held.source()) || !incoming.contents().containsKey(incoming.source())) {
             return Optional.of("the peer's services file is not called " + held.source()
                     + "; set 'source' in watcher.yaml to the same file name on" + " all nodes");
         }
-        if (offered.contents().size() > MAX_FILES) {
+        if (incoming.contents().size() > MAX_FILES) {
             return Optional.of("it has more than " + MAX_FILES + " files, expected fewer");
         }
         Set<Path> own = Stream.concat(
                         held.contents().keySet().stream().map(base()::resolve), directory.watched().stream())
                 .map(path -> path.toAbsolutePath().normalize())
                 .collect(Collectors.toSet());
-        for (String name : offered.contents().keySet()) {
+        for (String name : incoming.contents().keySet()) {
             Optional<String> fault = placeFault(name, own);
             if (fault.isPresent()) {
                 return Optional.of(PrintableText.line(name, MAX_NAME) + " " + fault.get());
@@ -118,20 +118,20 @@ record PeerRegistryValidator(ConfigurationDirectory directory, NodeSettings sett
      * Loads a peer's registry in a scratch directory. It is refused if it has errors, or a file that the registry does
      * not include.
      */
-    private Registry load(RegistryVersionBundle offered) throws IOException {
+    private Registry load(RegistryVersionBundle incoming) throws IOException {
         DirectoryListing.delete(scratch);
         try {
-            for (Map.Entry<String, byte[]> file : offered.contents().entrySet()) {
+            for (Map.Entry<String, byte[]> file : incoming.contents().entrySet()) {
                 Path copy = scratch.resolve(file.getKey());
                 Files.createDirectories(copy.resolveSibling("").normalize(), DurableDirectory.PRIVATE);
                 Files.write(copy, file.getValue());
             }
             return directory
                     .wholeCopy(
-                            scratch.resolve(offered.source()),
+                            scratch.resolve(incoming.source()),
                             settings,
-                            offered.contents().keySet(),
-                            offered.version().version())
+                            incoming.contents().keySet(),
+                            incoming.version().hash())
                     .orElseThrow(() -> new IOException("the peer sent files that its services.yaml does not include;"
                             + " edit services.yaml on any node"
                             + " to publish a new version"));

@@ -19,10 +19,10 @@ enum RegistryFileReadPermission implements LowerCaseEnum {
     GROUP("rwxrwx---"),
     OWNER("rwx------");
 
-    private final String max;
+    private final String maxMode;
 
-    RegistryFileReadPermission(String max) {
-        this.max = max;
+    RegistryFileReadPermission(String maxMode) {
+        this.maxMode = maxMode;
     }
 
     /**
@@ -65,7 +65,7 @@ enum RegistryFileReadPermission implements LowerCaseEnum {
     /** Returns the mode without the rights of all other users. */
     Set<PosixFilePermission> limit(Set<PosixFilePermission> mode) {
         return mode.stream()
-                .filter(PosixFilePermissions.fromString(max)::contains)
+                .filter(PosixFilePermissions.fromString(maxMode)::contains)
                 .collect(Collectors.toSet());
     }
 }

@@ -30,11 +30,11 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 public final class RegistryReplicationStage implements Stage {
     private static final Duration PACE = Duration.ofMillis(500);
     private static final Duration AFTER_FAULT = Duration.ofSeconds(5);
-    private static final Duration MAX_TURN = Duration.ofMinutes(5);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(5);
 
     private final ConfigurationDirectory directory;
-    private final RegistryReloader registry;
-    private final BooleanSupplier desired;
+    private final RegistryReloader reloader;
+    private final BooleanSupplier enabled;
     private final ReplicationPeers peers;
     private final Consumer<BooleanSupplier> reload;
     private final EventSink events;
@@ -47,21 +47,21 @@ public final class RegistryReplicationStage implements Stage {
     /**
      * Creates the stage without contacting any peer.
      *
-     * @param desired whether distribution.yaml currently has {@code method: peers}
+     * @param enabled whether distribution.yaml currently has {@code method: peers}
      * @param reload runs a task that writes the registry's files while nothing reads them, and then reloads; the task
      *     returns whether to accept the new registry even if it removes most services
      */
     public RegistryReplicationStage(
             ConfigurationDirectory directory,
             LocalRegistryVersion localVersion,
-            RegistryReloader registry,
-            BooleanSupplier desired,
+            RegistryReloader reloader,
+            BooleanSupplier enabled,
             ReplicationPeers peers,
             Consumer<BooleanSupplier> reload,
             EventSink events) {
         this.directory = directory;
-        this.registry = registry;
-        this.desired = desired;
+        this.reloader = reloader;
+        this.enabled = enabled;
         this.peers = peers;
         this.reload = reload;
         this.events = events;
@@ -69,10 +69,10 @@ public final class RegistryReplicationStage implements Stage {
         this.fetcher = new RegistryVersionFetcher(localVersion, peers);
         this.worker = new PeriodicWorker(
                 "registry-peers",
-                MAX_TURN,
+                MAX_ITERATION,
                 AFTER_FAULT,
                 Duration.ofSeconds(2),
-                this::turn,
+                this::iterate,
                 bug -> failed(bug.toString()));
     }
 
@@ -83,7 +83,7 @@ public final class RegistryReplicationStage implements Stage {
 
     /** Starts or wakes the thread after distribution.yaml may have changed. */
     public synchronized void reconsider() {
-        if (!working && desired.getAsBoolean()) {
+        if (!working && enabled.getAsBoolean()) {
             working = true;
             worker.start();
         }
@@ -92,8 +92,8 @@ public final class RegistryReplicationStage implements Stage {
     }
 
     /** Returns the version that this node shares, or empty if the registry is not distributed between peers. */
-    public Optional<RegistryVersion> edition() {
-        return desired.getAsBoolean() ? localVersion.edition() : Optional.empty();
+    public Optional<RegistryVersion> version() {
+        return enabled.getAsBoolean() ? localVersion.current() : Optional.empty();
     }
 
     /** Returns the text of this node's version, for a peer. This call blocks. */
@@ -101,18 +101,20 @@ public final class RegistryReplicationStage implements Stage {
         return localVersion.text();
     }
 
-    /** Returns why this node lacks the fleet's newest version of the registry, or cannot share its own with its peers. */
+    /**
+     * Returns why this node lacks the fleet's newest version of the registry, or cannot share its own with its peers.
+     */
     public Optional<String> fault() {
         return fault;
     }
 
     /** Does one iteration of the stage's work, and returns the pause until the next. */
-    Duration turn() throws InterruptedException {
+    Duration iterate() throws InterruptedException {
         try {
-            if (desired.getAsBoolean()) {
+            if (enabled.getAsBoolean()) {
                 finish();
                 noteEdit();
-                fetcher.catchUp(registry.running());
+                fetcher.catchUp(reloader.running());
                 finish();
                 noteReaders();
             }
@@ -120,7 +122,7 @@ public final class RegistryReplicationStage implements Stage {
             if (!fetcher.ignoresAny()) {
                 worker.mayRest();
             }
-            return desired.getAsBoolean() ? TimerCoalescer.pause(PACE) : AFTER_FAULT;
+            return enabled.getAsBoolean() ? TimerCoalescer.pause(PACE) : AFTER_FAULT;
         } catch (IOException refused) {
             failed(String.valueOf(refused.getMessage()));
             return AFTER_FAULT;
@@ -132,15 +134,15 @@ public final class RegistryReplicationStage implements Stage {
      * error, is held back, or was rolled back.
      */
     private void noteEdit() throws IOException {
-        Configuration running = registry.running();
+        Configuration running = reloader.running();
         String version = running.registry().version();
-        if (registry.error().isEmpty()
-                && !localVersion.edition().map(RegistryVersion::version).equals(Optional.of(version))) {
+        if (reloader.error().isEmpty()
+                && !localVersion.current().map(RegistryVersion::hash).equals(Optional.of(version))) {
             try {
                 LoadedRegistry loaded = directory.load(running.settings());
                 if (loaded.registry().version().equals(version)) {
-                    Optional<RegistryVersion> before = localVersion.edition();
-                    localVersion.note(loaded, running.settings(), fetcher.passedOver(), registry.isIntended(version));
+                    Optional<RegistryVersion> before = localVersion.current();
+                    localVersion.note(loaded, running.settings(), fetcher.passedOver(), reloader.isIntended(version));
                     before.ifPresent(this::reportReturn);
                 }
             } catch (ConfigurationException editedAgain) {
@@ -154,31 +156,31 @@ public final class RegistryReplicationStage implements Stage {
      * would else make its old files the newest.
      */
     private void noteReaders() throws IOException {
-        Optional<RegistryVersion> own = localVersion.edition();
-        Set<RegistryVersion> offered = peers.editions().entrySet().stream()
-                .filter(offer -> peers.isListed(offer.getKey()))
+        Optional<RegistryVersion> own = localVersion.current();
+        Set<RegistryVersion> reported = peers.versions().entrySet().stream()
+                .filter(entry -> peers.isListed(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toSet());
-        if (own.isPresent() && offered.equals(Set.of(own.get()))) {
-            localVersion.noteReaders(registry.running().settings());
+        if (own.isPresent() && reported.equals(Set.of(own.get()))) {
+            localVersion.noteReaders(reloader.running().settings());
         }
     }
 
     /** Warns if the present version has the files of an earlier one, unless a command has made them so. */
     private void reportReturn(RegistryVersion before) {
-        RegistryVersionAncestry lineage = localVersion.lineage();
+        RegistryVersionAncestry ancestry = localVersion.ancestry();
         localVersion
-                .edition()
-                .filter(now -> !lineage.commanded().equals(Optional.of(now)))
-                .flatMap(now -> lineage.ancestorWith(now.version()))
+                .current()
+                .filter(now -> !ancestry.commanded().equals(Optional.of(now)))
+                .flatMap(now -> ancestry.ancestorWith(now.hash()))
                 .filter(old -> old.generation() < before.generation())
                 .ifPresent(old -> events.emit(reverted(before, old)));
     }
 
     private static Event reverted(RegistryVersion from, RegistryVersion to) {
         return Event.warn("registry_reverted")
-                .change(from.version(), to.version())
-                .reason("services.yaml and its included files were reverted to version " + to.version()
+                .change(from.hash(), to.hash())
+                .reason("services.yaml and its included files were reverted to version " + to.hash()
                         + ", so all later edits are undone on all nodes;"
                         + " 'outrider rollback --list' shows what ran before");
     }
@@ -196,10 +198,10 @@ public final class RegistryReplicationStage implements Stage {
     private boolean write() {
         try {
             Optional<PeerRegistryOverwriteResult> done =
-                    localVersion.finish(registry.running().settings());
-            done.filter(one -> !one.from().version().equals(one.to().version())).ifPresent(one -> {
+                    localVersion.finish(reloader.running().settings());
+            done.filter(one -> !one.from().hash().equals(one.to().hash())).ifPresent(one -> {
                 events.emit(Event.info("registry_fetched")
-                        .change(one.from().version(), one.to().version())
+                        .change(one.from().hash(), one.to().hash())
                         .reason(one.reason()));
                 reportReturn(one.from());
             });

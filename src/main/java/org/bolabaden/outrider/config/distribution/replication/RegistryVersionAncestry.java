@@ -38,7 +38,7 @@ record RegistryVersionAncestry(List<RegistryVersion> ancestors, Optional<Registr
     }
 
     /** Returns the latest ancestor with that hash of the files. */
-    Optional<RegistryVersion> ancestorWith(String version) {
-        return ancestors.stream().filter(one -> one.version().equals(version)).findFirst();
+    Optional<RegistryVersion> ancestorWith(String hash) {
+        return ancestors.stream().filter(one -> one.hash().equals(hash)).findFirst();
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
  */
 record RegistryVersionBundle(
         RegistryVersion version,
-        RegistryVersionAncestry lineage,
+        RegistryVersionAncestry ancestry,
         String source,
         SortedMap<String, byte[]> contents,
         Map<String, RegistryFileReadPermission> readers) {
@@ -28,7 +28,7 @@ record RegistryVersionBundle(
     /** Returns a registry version without ancestors, for the files of a node that has recorded no version yet. */
     static RegistryVersionBundle found(LoadedRegistry loaded, Map<String, RegistryFileReadPermission> readers) {
         return new RegistryVersionBundle(
-                edition(1, loaded), RegistryVersionAncestry.NONE, loaded.source(), loaded.contents(), readers);
+                versionOf(1, loaded), RegistryVersionAncestry.NONE, loaded.source(), loaded.contents(), readers);
     }
 
     /**
@@ -39,16 +39,16 @@ record RegistryVersionBundle(
      */
     RegistryVersionBundle editedTo(
             LoadedRegistry loaded, Map<String, RegistryFileReadPermission> now, long above, boolean commanded) {
-        RegistryVersion next = edition(Math.max(version.generation(), above) + 1, loaded);
-        RegistryVersionAncestry below = lineage.below(version);
+        RegistryVersion next = versionOf(Math.max(version.generation(), above) + 1, loaded);
+        RegistryVersionAncestry below = ancestry.below(version);
         return new RegistryVersionBundle(
                 next, commanded ? below.commandedIn(next) : below, loaded.source(), loaded.contents(), now);
     }
 
     /** Returns the same files as a version that replaces the rival. */
     RegistryVersionBundle above(RegistryVersion rival) {
-        RegistryVersion next = new RegistryVersion(rival.generation() + 1, version.services(), version.version());
-        return new RegistryVersionBundle(next, lineage.below(version), source, contents, readers);
+        RegistryVersion next = new RegistryVersion(rival.generation() + 1, version.services(), version.hash());
+        return new RegistryVersionBundle(next, ancestry.below(version), source, contents, readers);
     }
 
     /**
@@ -59,9 +59,9 @@ record RegistryVersionBundle(
         boolean closed = now.entrySet().stream()
                 .anyMatch(file ->
                         file.getValue() != readers.getOrDefault(file.getKey(), RegistryFileReadPermission.EVERYBODY));
-        RegistryVersion next = new RegistryVersion(version.generation() + 1, version.services(), version.version());
+        RegistryVersion next = new RegistryVersion(version.generation() + 1, version.services(), version.hash());
         return new RegistryVersionBundle(
-                closed ? next : version, closed ? lineage.below(version) : lineage, source, contents, now);
+                closed ? next : version, closed ? ancestry.below(version) : ancestry, source, contents, now);
     }
 
     /**
@@ -69,9 +69,9 @@ record RegistryVersionBundle(
      * its state.
      */
     boolean isMadeFrom(RegistryVersion other) {
-        return lineage.ancestors().contains(other)
+        return ancestry.ancestors().contains(other)
                 || (other.generation() == 1
-                        && lineage.ancestorWith(other.version()).isPresent());
+                        && ancestry.ancestorWith(other.hash()).isPresent());
     }
 
     /**
@@ -84,13 +84,13 @@ record RegistryVersionBundle(
 
     /** Returns true if a command has changed this version or an ancestor, and the other version lacks that change. */
     boolean hasCommandUnknownTo(RegistryVersionBundle other) {
-        return lineage.commanded()
-                .filter(one ->
-                        !one.equals(other.version) && !other.lineage.ancestors().contains(one))
+        return ancestry.commanded()
+                .filter(one -> !one.equals(other.version)
+                        && !other.ancestry.ancestors().contains(one))
                 .isPresent();
     }
 
-    private static RegistryVersion edition(long generation, LoadedRegistry loaded) {
+    private static RegistryVersion versionOf(long generation, LoadedRegistry loaded) {
         return new RegistryVersion(
                 generation,
                 loaded.registry().services().size(),

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  */
 final class RegistryVersionCodec {
     // The text must fit into a peer's response of 4 MiB, after sealing has added a third.
-    private static final int MAX = 3_000_000;
+    private static final int MAX_TEXT = 3_000_000;
     private static final int MAX_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
             "services.yaml is too large to share between peers, expected at most 12 MB, and 2 MB after gzip;"
@@ -35,24 +35,24 @@ final class RegistryVersionCodec {
      *
      * @throws IOException if it is too large for a peer to accept
      */
-    static String write(RegistryVersionBundle files) throws IOException {
+    static String write(RegistryVersionBundle bundle) throws IOException {
         ObjectNode root =
-                JsonTrees.object().put("edition", files.version().toString()).put("source", files.source());
-        files.lineage().ancestors().stream().map(RegistryVersion::toString).forEach(root.putArray("ancestors")::add);
-        files.lineage().commanded().ifPresent(version -> root.put("commanded", version.toString()));
-        root.put("guarded", files.lineage().guarded());
+                JsonTrees.object().put("edition", bundle.version().toString()).put("source", bundle.source());
+        bundle.ancestry().ancestors().stream().map(RegistryVersion::toString).forEach(root.putArray("ancestors")::add);
+        bundle.ancestry().commanded().ifPresent(version -> root.put("commanded", version.toString()));
+        root.put("guarded", bundle.ancestry().guarded());
         ObjectNode contents = root.putObject("files");
-        files.contents()
+        bundle.contents()
                 .forEach((name, bytes) -> contents.put(name, Base64.getEncoder().encodeToString(bytes)));
         ObjectNode readers = root.putObject("readers");
-        files.readers().forEach((name, who) -> readers.put(name, who.word()));
+        bundle.readers().forEach((name, who) -> readers.put(name, who.word()));
         byte[] json = JsonTrees.bytes(root);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write(json);
         }
         String text = Base64.getEncoder().encodeToString(packed.toByteArray());
-        if (json.length > MAX_UNPACKED || text.length() > MAX) {
+        if (json.length > MAX_UNPACKED || text.length() > MAX_TEXT) {
             throw new IOException(TOO_LARGE);
         }
         return text;
@@ -69,7 +69,7 @@ final class RegistryVersionCodec {
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
             json = in.readNBytes(MAX_UNPACKED + 1);
             if (json.length <= MAX_UNPACKED) {
-                return files(JsonTrees.parse(json));
+                return bundle(JsonTrees.parse(json));
             }
         } catch (IOException | IllegalArgumentException foreign) {
             throw new IOException(
@@ -78,7 +78,7 @@ final class RegistryVersionCodec {
         throw new IOException(TOO_LARGE);
     }
 
-    private static RegistryVersionBundle files(JsonNode root) {
+    private static RegistryVersionBundle bundle(JsonNode root) {
         SortedMap<String, byte[]> contents = new TreeMap<>();
         root.path("files")
                 .forEachEntry(

@@ -53,21 +53,21 @@ final class RegistryVersionFetcher {
         ignored.replaceAll((_, rounds) -> rounds - 1);
         ignored.values().removeIf(rounds -> rounds == 0);
         Optional<IOException> first = Optional.empty();
-        for (Map.Entry<NodeName, RegistryVersion> offer : greater()) {
-            boolean listed = peers.isListed(offer.getKey());
+        for (Map.Entry<NodeName, RegistryVersion> reported : greater()) {
+            boolean listed = peers.isListed(reported.getKey());
             try {
-                if ((listed || !ignored.containsKey(offer)) && settle(offer.getKey(), listed, running)) {
+                if ((listed || !ignored.containsKey(reported)) && settle(reported.getKey(), listed, running)) {
                     return;
                 }
             } catch (IOException refused) {
-                String why = "services.yaml " + offer.getValue().version() + " of " + offer.getKey() + " is rejected: "
-                        + refused.getMessage();
+                String why = "services.yaml " + reported.getValue().hash() + " of " + reported.getKey()
+                        + " is rejected: " + refused.getMessage();
                 if (listed && first.isEmpty()) {
                     first = Optional.of(new IOException(why, refused));
                 }
             }
             if (!listed) {
-                ignored.putIfAbsent(offer, ROUNDS_IGNORED);
+                ignored.putIfAbsent(reported, ROUNDS_IGNORED);
             }
         }
         if (first.isPresent()) {
@@ -76,34 +76,35 @@ final class RegistryVersionFetcher {
     }
 
     private List<Map.Entry<NodeName, RegistryVersion>> greater() {
-        return peers.editions().entrySet().stream()
-                .filter(offer -> localVersion
-                        .edition()
-                        .filter(offer.getValue()::replaces)
+        return peers.versions().entrySet().stream()
+                .filter(reported -> localVersion
+                        .current()
+                        .filter(reported.getValue()::replaces)
                         .isPresent())
-                .map(offer -> Map.entry(offer.getKey(), offer.getValue()))
+                .map(reported -> Map.entry(reported.getKey(), reported.getValue()))
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .toList();
     }
 
     private boolean settle(NodeName peer, boolean listed, Configuration running)
             throws IOException, InterruptedException {
-        Optional<LocalRegistryVersion.Offer> tried = localVersion.tryOut(peers.fetchEdition(peer), running.settings());
+        Optional<LocalRegistryVersion.Candidate> tried =
+                localVersion.validate(peers.fetchVersion(peer), running.settings());
         if (tried.isEmpty()) {
             return false;
         }
-        LocalRegistryVersion.Offer offer = tried.get();
-        RegistryVersion version = offer.files().version();
+        LocalRegistryVersion.Candidate candidate = tried.get();
+        RegistryVersion version = candidate.bundle().version();
         switch (PeerRegistryAcceptanceDecision.of(
                 localVersion.own(),
                 running.registry(),
-                offer,
+                candidate,
                 peers.known(),
                 listed,
-                !outbid.contains(version.version()))) {
-            case PeerRegistryAcceptanceDecision.Take _ -> localVersion.accept(offer);
+                !outbid.contains(version.hash()))) {
+            case PeerRegistryAcceptanceDecision.Take _ -> localVersion.accept(candidate);
             case PeerRegistryAcceptanceDecision.Outbid _ -> {
-                outbid.add(version.version());
+                outbid.add(version.hash());
                 localVersion.outbid(version);
             }
             case PeerRegistryAcceptanceDecision.Ignore _ -> {

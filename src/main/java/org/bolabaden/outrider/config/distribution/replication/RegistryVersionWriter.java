@@ -77,7 +77,7 @@ record RegistryVersionWriter(Path base) {
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
         for (int count = 1; ; count++) {
             Path copy = file.resolveSibling(
-                    name.substring(0, dot) + ".sync-conflict-" + version.version() + "-" + count + name.substring(dot));
+                    name.substring(0, dot) + ".sync-conflict-" + version.hash() + "-" + count + name.substring(dot));
             if (!Files.exists(copy) || Arrays.equals(Files.readAllBytes(copy), content)) {
                 AtomicFile.replaceUsersFile(copy, content, file, readers::limit);
                 return copy;

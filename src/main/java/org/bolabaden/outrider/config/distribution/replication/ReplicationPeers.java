@@ -8,8 +8,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** The peers, from which this node can fetch newer versions of the registry. */
 public interface ReplicationPeers {
-    /** Returns which version of the registry each node reports that answers this one, or polls it. It does not block. */
-    Map<NodeName, RegistryVersion> editions();
+    /**
+     * Returns which version of the registry each node reports that answers this one, or polls it. It does not block.
+     */
+    Map<NodeName, RegistryVersion> versions();
 
     /** Returns true if this node lists that one. */
     boolean isListed(NodeName node);
@@ -22,5 +24,5 @@ public interface ReplicationPeers {
      *
      * @throws IOException with the reason, if the peer does not supply it
      */
-    String fetchEdition(NodeName peer) throws IOException, InterruptedException;
+    String fetchVersion(NodeName peer) throws IOException, InterruptedException;
 }

@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  */
 public record EscapedBytes(String latin1) {
     /** The maximum number of bytes, which is more than any greeting or command that a check needs. */
-    public static final int MAX = 1024;
+    public static final int MAX_LENGTH = 1024;
 
     private static final Pattern PART = Pattern.compile("\\\\(?:([rnt\\\\])|x([0-9A-Fa-f]{2}))|[^\\\\]+");
 
     public EscapedBytes {
-        if (latin1.isEmpty() || latin1.length() > MAX || latin1.chars().anyMatch(c -> c > 0xff)) {
-            throw new IllegalArgumentException("not 1 to " + MAX + " bytes");
+        if (latin1.isEmpty() || latin1.length() > MAX_LENGTH || latin1.chars().anyMatch(c -> c > 0xff)) {
+            throw new IllegalArgumentException("not 1 to " + MAX_LENGTH + " bytes");
         }
     }
 
@@ -33,7 +33,7 @@ public record EscapedBytes(String latin1) {
             bytes.writeBytes(decoded(part));
             end = part.end();
         }
-        return end < text.length() || bytes.size() == 0 || bytes.size() > MAX
+        return end < text.length() || bytes.size() == 0 || bytes.size() > MAX_LENGTH
                 ? Optional.empty()
                 : Optional.of(new EscapedBytes(bytes.toString(StandardCharsets.ISO_8859_1)));
     }

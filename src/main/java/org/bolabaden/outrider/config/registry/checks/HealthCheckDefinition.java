@@ -102,8 +102,8 @@ public sealed interface HealthCheckDefinition {
          * Returns this schedule with a separate time limit for the response. It is for checks that Outrider sets up
          * itself, where the user has chosen no timeout.
          */
-        public Schedule patient(Duration forResponse) {
-            return new Schedule(interval, timeout, Optional.of(forResponse));
+        public Schedule withMaxWait(Duration responseTimeout) {
+            return new Schedule(interval, timeout, Optional.of(responseTimeout));
         }
 
         public Schedule {
@@ -267,12 +267,12 @@ public sealed interface HealthCheckDefinition {
      */
     record Several(Common common, Mode mode, List<HealthCheckDefinition> parts) implements HealthCheckDefinition {
         /** The maximum number of checks that can be combined. */
-        public static final int MAX = 16;
+        public static final int MAX_PARTS = 16;
 
         public Several {
-            if (parts.isEmpty() || parts.size() > MAX || parts.stream().anyMatch(Several.class::isInstance)) {
+            if (parts.isEmpty() || parts.size() > MAX_PARTS || parts.stream().anyMatch(Several.class::isInstance)) {
                 throw new IllegalArgumentException(
-                        "'all' and 'any' take 1 to " + MAX + " checks, and cannot be nested");
+                        "'all' and 'any' take 1 to " + MAX_PARTS + " checks, and cannot be nested");
             }
             parts = List.copyOf(parts);
         }
@@ -308,10 +308,10 @@ public sealed interface HealthCheckDefinition {
      * @param common the settings that every kind of check has
      * @param query the name asked for
      * @param record the type of record asked for
-     * @param response what one of the records must be, as text; empty for any value
+     * @param answer what one of the records must be, as text; empty for any value
      * @param transport UDP or TCP
      */
-    record Dns(Common common, String query, RecordType record, Optional<String> response, Transport transport)
+    record Dns(Common common, String query, RecordType record, Optional<String> answer, Transport transport)
             implements HealthCheckDefinition {
         /** The DNS record types that a check can query, named as in the protocol. */
         public enum RecordType {

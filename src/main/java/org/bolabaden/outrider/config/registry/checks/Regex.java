@@ -14,20 +14,20 @@ import java.util.WeakHashMap;
  */
 public record Regex(String text) {
     /** The maximum length of an expression, in characters. */
-    public static final int MAX = 1024;
+    public static final int MAX_LENGTH = 1024;
 
     // Thousands of backends may inherit one expression, so they share its compiled form for as long as a registry has
     // it.
     private static final Map<Regex, Pattern> COMPILED = Collections.synchronizedMap(new WeakHashMap<>());
 
     public Regex {
-        if (text.isEmpty() || text.length() > MAX) {
-            throw new IllegalArgumentException("not 1 to " + MAX + " characters");
+        if (text.isEmpty() || text.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("not 1 to " + MAX_LENGTH + " characters");
         }
-        if (RegexSizeEstimator.of(text) > RegexSizeEstimator.MAX) {
+        if (RegexSizeEstimator.of(text) > RegexSizeEstimator.MAX_STEPS) {
             throw new ConfigValueOverLimitException(
                     "the expression is too large with its repeats written out, expected at most "
-                            + RegexSizeEstimator.MAX + " steps; write + or * in place of a count such as {1000}");
+                            + RegexSizeEstimator.MAX_STEPS + " steps; write + or * in place of a count such as {1000}");
         }
         if (RegexCompileHangGuard.isEndless(text)) {
             throw new ConfigValueOverLimitException(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public final class RegexSizeEstimator {
     /** The most steps of one expression. They take about a megabyte. */
-    public static final int MAX = 10_000;
+    public static final int MAX_STEPS = 10_000;
 
     // The table of a Unicode class such as \pL takes as much memory as this many steps. Its repeats share it.
     private static final int TABLE = 60;
@@ -36,11 +36,13 @@ public final class RegexSizeEstimator {
 
     private RegexSizeEstimator() {}
 
-    /** Returns the steps, or some number above {@link #MAX}. The result for a malformed expression means nothing. */
+    /**
+     * Returns the steps, or some number above {@link #MAX_STEPS}. The result for a malformed expression means nothing.
+     */
     public static long of(String expression) {
         RegexSizeEstimator size = new RegexSizeEstimator();
         Matcher token = TOKEN.matcher(expression);
-        while (size.steps <= MAX && token.find()) {
+        while (size.steps <= MAX_STEPS && token.find()) {
             size.read(token);
         }
         return size.steps + TABLE * (expression.split("\\\\[pP]", -1).length - 1L);

@@ -93,7 +93,7 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
                         .map(address -> '"' + address + '"'))
                 .or(() -> Optional.of('"' + to.address + '"')
                         .filter(_ -> written.replace("\"", "").equals(from.address)))
-                .or(() -> Optional.of(written).filter(way -> way.matches(".*\\b(echo|interface): .*")));
+                .or(() -> Optional.of(written).filter(source -> source.matches(".*\\b(echo|interface): .*")));
     }
 
     private YamlTextEditor listeners(String text, String keys) {

@@ -79,10 +79,10 @@ record WrittenAddress(String host, String port) {
 
     /** Returns true if a program that listens here gets the connections to that address of the loopback. */
     boolean takes(WrittenAddress target) {
-        String desired = target.host.replaceFirst("^(localhost)?$", "127.0.0.1");
+        String targetHost = target.host.replaceFirst("^(localhost)?$", "127.0.0.1");
         return port.equals(target.port)
-                && (host.replace("localhost", "127.0.0.1").equals(desired)
-                        || (host.matches("|0\\.0\\.0\\.0|::") && desired.matches("127\\.0\\.0\\.1|::1")));
+                && (host.replace("localhost", "127.0.0.1").equals(targetHost)
+                        || (host.matches("|0\\.0\\.0\\.0|::") && targetHost.matches("127\\.0\\.0\\.1|::1")));
     }
 
     @Override

@@ -72,13 +72,13 @@ record YamlTextEditor(String text) {
     }
 
     /**
-     * Changes the scalars at the matching keys. A plain scalar gets quotes if its new value has a bracket or may be read
-     * as a key.
+     * Changes the scalars at the matching keys. A plain scalar gets quotes if its new value has a bracket or may be
+     * read as a key.
      */
-    YamlTextEditor withScalars(Predicate<List<String>> desired, UnaryOperator<String> change) {
+    YamlTextEditor withScalars(Predicate<List<String>> filter, UnaryOperator<String> change) {
         SortedMap<Integer, ScalarNode> lastFirst = new TreeMap<>(Comparator.reverseOrder());
         for (Entry entry : entries()) {
-            if (entry.value() instanceof ScalarNode scalar && desired.test(entry.path())) {
+            if (entry.value() instanceof ScalarNode scalar && filter.test(entry.path())) {
                 lastFirst.put(endOf(scalar), scalar);
             }
         }

@@ -44,13 +44,13 @@ public enum ConfigFileKind {
     }
 
     private long known(Set<String> keys) {
-        FixedKeyMappingSchema<?> form =
+        FixedKeyMappingSchema<?> schema =
                 switch (this) {
                     case SERVICES -> RegistrySchema.ROOT;
-                    case WATCHER -> NodeSettingsSchema.FORM;
-                    case DISTRIBUTION -> DistributionSchema.FORM;
+                    case WATCHER -> NodeSettingsSchema.SCHEMA;
+                    case DISTRIBUTION -> DistributionSchema.SCHEMA;
                 };
-        return form.keys().stream().map(Key::name).filter(keys::contains).count();
+        return schema.keys().stream().map(Key::name).filter(keys::contains).count();
     }
 
     private static Set<String> keys(Path file) {

@@ -194,7 +194,7 @@ public final class ConfigurationDirectory {
                 && !given.containsKey(ConfigFileKind.SERVICES)
                 && distribution.flatMap(DistributionSettings::git).isEmpty()
                 && Files.notExists(settings.source());
-        if (source(settings, distribution).isThere() && !settingsAlone) {
+        if (locator(settings, distribution).isThere() && !settingsAlone) {
             Registry registry = registry(settings, errors).registry();
             if (errors.none()) {
                 found.accept(registry);
@@ -266,12 +266,12 @@ public final class ConfigurationDirectory {
                         .flatMap(file -> settings(file, nothing, errors))
                         .orElse(nothing);
         TemplateOutputPathValidator.check(written, directory, errors);
-        return NodeSettingsSchema.FORM
+        return NodeSettingsSchema.SCHEMA
                 .decode(
-                        new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.FORM),
+                        new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.SCHEMA),
                         new YamlDecodeCursor(errors, ownFile()))
-                .or(() ->
-                        NodeSettingsSchema.FORM.decode(nothing, new YamlDecodeCursor(new ErrorCollector(), ownFile())))
+                .or(() -> NodeSettingsSchema.SCHEMA.decode(
+                        nothing, new YamlDecodeCursor(new ErrorCollector(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 
@@ -291,24 +291,24 @@ public final class ConfigurationDirectory {
                             + " put a comment in it");
             return Optional.empty();
         }
-        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, NodeSettingsSchema.FORM, errors);
+        return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, NodeSettingsSchema.SCHEMA, errors);
     }
 
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
-    private static Optional<YamlNode> read(SourceFile file, FixedKeyMappingSchema<?> form, ErrorCollector errors) {
+    private static Optional<YamlNode> read(SourceFile file, FixedKeyMappingSchema<?> schema, ErrorCollector errors) {
         Optional<YamlNode> tree = new YamlReader(errors, KnownConfigKeys::has).read(file);
-        if (tree.filter(read -> NonConfigFileDetector.is(read, form)).isEmpty()) {
+        if (tree.filter(read -> NonConfigFileDetector.is(read, schema)).isEmpty()) {
             return tree;
         }
-        errors.add(SourcePosition.startOf(file.path()), "has no recognised key, expected " + form.expected());
+        errors.add(SourcePosition.startOf(file.path()), "has no recognised key, expected " + schema.expected());
         return Optional.empty();
     }
 
     private LoadedRegistry registry(NodeSettings settings, ErrorCollector errors) {
-        RegistryFileLocator source = source(settings, distribution(errors));
-        Optional<Path> file = source.file(errors);
+        RegistryFileLocator locator = locator(settings, distribution(errors));
+        Optional<Path> file = locator.file(errors);
         if (file.isEmpty()) {
-            registryPaths = source.watched();
+            registryPaths = locator.watched();
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
         RegistryLoadCache earlier = lastGood.under(settings.rights());
@@ -326,12 +326,12 @@ public final class ConfigurationDirectory {
         }
         errors.addAll(found);
         Set<Path> paths = new TreeSet<>(loader.watched());
-        paths.addAll(source.watched());
+        paths.addAll(locator.watched());
         registryPaths = Set.copyOf(paths);
         return loaded;
     }
 
-    private RegistryFileLocator source(NodeSettings settings, Optional<DistributionSettings> distribution) {
+    private RegistryFileLocator locator(NodeSettings settings, Optional<DistributionSettings> distribution) {
         return new RegistryFileLocator(
                 directory,
                 settings,
@@ -357,7 +357,8 @@ public final class ConfigurationDirectory {
         return Files.notExists(path)
                 ? Optional.empty()
                 : SourceFile.read(path, errors)
-                        .flatMap(file -> read(file, DistributionSchema.FORM, errors))
-                        .flatMap(tree -> DistributionSchema.FORM.decode(tree, new YamlDecodeCursor(errors, ownFile())));
+                        .flatMap(file -> read(file, DistributionSchema.SCHEMA, errors))
+                        .flatMap(tree ->
+                                DistributionSchema.SCHEMA.decode(tree, new YamlDecodeCursor(errors, ownFile())));
     }
 }

@@ -54,7 +54,7 @@ record FileChangeFingerprint(List<Object> state, int recent) {
     private static FileChangeFingerprint ofFile(Path real, BasicFileAttributes attributes) throws IOException {
         List<Object> state = List.of(real, FileAttributesFingerprint.of(real));
         long age = Instant.now().toEpochMilli() - attributes.lastModifiedTime().toMillis();
-        boolean readable = attributes.isRegularFile() && attributes.size() <= SourceFile.MAX;
+        boolean readable = attributes.isRegularFile() && attributes.size() <= SourceFile.MAX_BYTES;
         boolean recent = Math.abs(age) < RECENT_MILLIS && readable && Files.isReadable(real);
         return new FileChangeFingerprint(state, recent ? Arrays.hashCode(Files.readAllBytes(real)) | 1 : 0);
     }

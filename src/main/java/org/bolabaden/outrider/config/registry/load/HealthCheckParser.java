@@ -24,7 +24,7 @@ public final class HealthCheckParser {
                 errors, new YamlFileDecodeOptions(nowhere, KnownConfigKeys::has, Optional.empty()));
         return new YamlReader(errors, KnownConfigKeys::has)
                 .read(SourceFile.of(nowhere, text.getBytes(StandardCharsets.UTF_8)))
-                .flatMap(tree -> CheckSchema.FORM.decode(tree, cursor))
+                .flatMap(tree -> CheckSchema.SCHEMA.decode(tree, cursor))
                 .filter(_ -> errors.none())
                 .flatMap(raw -> raw.kind()
                         .map(kind -> kind.build(raw.common(schedule, UnaryOperator.identity()), raw.written())));

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 /** Finds the files that include patterns name, and remembers every directory it looked into. */
 final class IncludedFileFinder {
     private static final int MAX_DIRECTORIES = 5_000;
-    private static final int DEEPEST = 16;
+    private static final int MAX_DEPTH = 16;
 
     private final Set<Path> directories = new TreeSet<>();
 
@@ -72,7 +72,7 @@ final class IncludedFileFinder {
 
     private void anyDepth(Path directory, List<String> rest, int depth, Set<Path> found) throws IOException {
         step(directory, rest, depth, found);
-        if (depth >= DEEPEST) {
+        if (depth >= MAX_DEPTH) {
             return;
         }
         for (Path child : children(directory)) {

@@ -25,8 +25,9 @@ public final class KnownConfigKeys {
 
         private static Set<String> names() {
             Set<String> names = new HashSet<>();
-            List.of(RegistrySchema.ROOT, NodeSettingsSchema.FORM, DistributionSchema.FORM)
-                    .forEach(form -> form.schema().findValues("properties").forEach(keys -> add(keys, names)));
+            List.of(RegistrySchema.ROOT, NodeSettingsSchema.SCHEMA, DistributionSchema.SCHEMA)
+                    .forEach(schema ->
+                            schema.jsonSchema().findValues("properties").forEach(keys -> add(keys, names)));
             return Set.copyOf(names);
         }
 

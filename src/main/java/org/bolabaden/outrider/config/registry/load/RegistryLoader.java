@@ -60,11 +60,11 @@ public final class RegistryLoader {
     private final Origin origin;
     private final Path base;
     private final ErrorCollector errors;
-    private final RegistryAssembler assembly;
-    private final YamlFileDecodeOptions context;
+    private final RegistryAssembler assembler;
+    private final YamlFileDecodeOptions options;
     private final RegistryLoadCache earlier;
     private final Map<Path, ParsedServicesCache> files = new HashMap<>();
-    private final IncludedFileFinder walk = new IncludedFileFinder();
+    private final IncludedFileFinder finder = new IncludedFileFinder();
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
     private final TreeMap<String, byte[]> contents = new TreeMap<>();
@@ -74,16 +74,16 @@ public final class RegistryLoader {
     RegistryLoader(
             Origin origin,
             Path source,
-            YamlFileDecodeOptions context,
-            RegistryAssembler assembly,
+            YamlFileDecodeOptions options,
+            RegistryAssembler assembler,
             RegistryLoadCache earlier,
             ErrorCollector errors) {
         this.earlier = earlier;
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
         this.errors = errors;
-        this.assembly = assembly;
-        this.context = context;
+        this.assembler = assembler;
+        this.options = options;
     }
 
     /**
@@ -92,32 +92,32 @@ public final class RegistryLoader {
      */
     LoadedRegistry load(Path source) {
         read(source, RegistrySchema.ROOT, new ArrayList<>());
-        Registry registry = assembly.build(ContentHash.of(contents), earlier::shared);
+        Registry registry = assembler.build(ContentHash.of(contents), earlier::shared);
         return new LoadedRegistry(registry, base.relativize(source).toString(), contents);
     }
 
     /** Returns what the next load can use of this one, which has made that registry. */
     RegistryLoadCache forNextLoad(Registry made) {
-        return new RegistryLoadCache(context.limits().map(RegistryRightsCheck::rights), files, made.services());
+        return new RegistryLoadCache(options.rightsCheck().map(RegistryRightsCheck::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
     Set<Path> watched() {
         Set<Path> all = new TreeSet<>(watched);
-        all.addAll(walk.directories());
+        all.addAll(finder.directories());
         return all;
     }
 
-    private void read(Path file, FixedKeyMappingSchema<DecodedRegistryFile> form, List<Path> chain) {
+    private void read(Path file, FixedKeyMappingSchema<DecodedRegistryFile> schema, List<Path> chain) {
         watched.add(file);
         Optional<SourceFile> source =
-                assembly.isTooLarge() || isTooLarge() ? Optional.empty() : open(file, chain.isEmpty());
+                assembler.isTooLarge() || isTooLarge() ? Optional.empty() : open(file, chain.isEmpty());
         if (source.isEmpty()) {
             return;
         }
         begun.add(realPath(file).orElse(file));
         contents.put(base.relativize(file).toString(), source.get().bytes());
-        Optional<DecodedRegistryFile> written = decode(source.get(), form, !chain.isEmpty());
+        Optional<DecodedRegistryFile> written = decode(source.get(), schema, !chain.isEmpty());
         bytes += source.get().bytes().length;
         if (isTooLarge()) {
             errors.add(
@@ -129,14 +129,14 @@ public final class RegistryLoader {
         List<Path> deeper = new ArrayList<>(chain);
         deeper.add(file);
         written.ifPresent(content -> {
-            assembly.add(content);
+            assembler.add(content);
             content.keys().list(RegistrySchema.INCLUDE).forEach(include -> include(file, include, deeper));
         });
     }
 
     /** A followed HAProxy brings the services, so services.yaml need not exist. */
     private Optional<SourceFile> open(Path file, boolean first) {
-        return first && assembly.followsHaproxy() && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
+        return first && assembler.followsHaproxy() && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.of(SourceFile.of(file, "version: 1\n".getBytes(StandardCharsets.UTF_8)))
                 : SourceFile.read(file, errors);
     }
@@ -146,18 +146,18 @@ public final class RegistryLoader {
     }
 
     private Optional<DecodedRegistryFile> decode(
-            SourceFile source, FixedKeyMappingSchema<DecodedRegistryFile> form, boolean included) {
+            SourceFile source, FixedKeyMappingSchema<DecodedRegistryFile> schema, boolean included) {
         ErrorCollector own = new ErrorCollector();
         Optional<ParsedServicesCache.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
-        Optional<YamlNode> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
+        Optional<YamlNode> tree = text.flatMap(some -> new YamlReader(own, options.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
         YamlDecodeCursor cursor =
-                new YamlDecodeCursor(own, context.telling(position -> linesWithFiles.add(position.line())));
-        Optional<DecodedRegistryFile> written = tree.flatMap(read -> form.decode(read, cursor));
+                new YamlDecodeCursor(own, options.telling(position -> linesWithFiles.add(position.line())));
+        Optional<DecodedRegistryFile> written = tree.flatMap(read -> schema.decode(read, cursor));
         if (written.isPresent() && own.none()) {
             Optional<ParsedServicesCache> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
-            values += all.map(ParsedServicesCache::mostValues).orElse(0);
+            values += all.map(ParsedServicesCache::maxValues).orElse(0);
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
                     () -> errors.add(SourcePosition.startOf(source.path()), "must be read as a whole"));
@@ -166,12 +166,12 @@ public final class RegistryLoader {
         values += tree.map(YamlNode::size).orElse(0);
         if (!own.none()
                 && (included
-                        ? NonConfigFileDetector.isNoPartOf(form, source, tree)
-                        : tree.filter(read -> NonConfigFileDetector.is(read, form))
+                        ? NonConfigFileDetector.isNoPartOf(schema, source, tree)
+                        : tree.filter(read -> NonConfigFileDetector.is(read, schema))
                                 .isPresent())) {
             errors.add(
                     SourcePosition.startOf(source.path()),
-                    "cannot be included in services.yaml, expected " + form.expected()
+                    "cannot be included in services.yaml, expected " + schema.expected()
                             + (included
                                     ? "; list only service files in 'include', and keep secrets in another directory"
                                     : ""));
@@ -184,7 +184,7 @@ public final class RegistryLoader {
     private void include(Path from, ValueWithPosition<String> pattern, List<Path> chain) {
         Path directory = Optional.ofNullable(from.getParent()).orElse(Path.of(""));
         try {
-            List<Path> found = walk.find(directory, pattern.value());
+            List<Path> found = finder.find(directory, pattern.value());
             if (found.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
                 // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());

@@ -25,32 +25,33 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
  * elsewhere, the whole directory replaced, a new file that an include matches, a file gone.
  *
- * <p>The watcher compares the files' fingerprints twice a second, and at once when inotify tells of a change. Inotify alone
- * would not do, since it follows a directory and not a path: after a link is swapped or a parent directory is replaced,
- * as git, Syncthing and Kubernetes do, it goes on watching what is no longer configured. A poll of 100 files takes
- * about a millisecond. Plain files on a local disk, of which inotify reports every write, are compared only every two
- * seconds.
+ * <p>The watcher compares the files' fingerprints twice a second, and at once when inotify tells of a change. Inotify
+ * alone would not do, since it follows a directory and not a path: after a link is swapped or a parent directory is
+ * replaced, as git, Syncthing and Kubernetes do, it goes on watching what is no longer configured. A poll of 100 files
+ * takes about a millisecond. Plain files on a local disk, of which inotify reports every write, are compared only every
+ * two seconds.
  *
- * <p>{@link Patience} decides when a change is reported: by default once no further one was seen for 100 ms, or 500 ms
- * after the first at the latest. A change may be reported although nothing changed in the end; the
+ * <p>{@link SettleTime} decides when a change is reported: by default once no further one was seen for 100 ms, or 500
+ * ms after the first at the latest. A change may be reported although nothing changed in the end; the
  * listener compares {@link Registry#version}. When the load changes the set of watched paths, a change is reported once
  * more, because the new files may have changed meanwhile.
  */
 public final class RegistryWatcher implements Stage {
-    private static final Duration MAX_TURN = Duration.ofMinutes(2);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(2);
     private static final Duration FIRST_POLL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration BESIDE_INOTIFY = Duration.ofSeconds(2);
     private static final Duration SETTLING = Duration.ofMillis(50);
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
-    private final Supplier<Patience> timeout;
+    private final Supplier<SettleTime> settleTime;
     private final PeriodicWorker worker;
     private final EventSink events;
     private final BooleanSupplier requested;
     private volatile Optional<FileChangeWaiter> hints = Optional.empty();
 
-    // The fingerprints of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
+    // The fingerprints of the last poll, used only by the watcher's thread. The map starts empty, so that the first
+    // poll
     // reports a change.
     private Map<Path, FileChangeFingerprint> known = Map.of();
     // The paths that existed at the start. One that has vanished by the first poll also gets time to come back.
@@ -64,16 +65,16 @@ public final class RegistryWatcher implements Stage {
      * @param max after this time the change is reported even if it continues
      * @param grace how long a file that vanished may take to come back
      */
-    public record Patience(Duration quiet, Duration max, Duration grace) {
+    public record SettleTime(Duration quiet, Duration max, Duration grace) {
         /** The waiting times for files that are written in one step. */
-        public static final Patience PLAIN =
-                new Patience(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ZERO);
+        public static final SettleTime PLAIN =
+                new SettleTime(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ZERO);
         /**
          * The waiting times for files that a transfer delivers one by one or writes in place, where half a file may be
          * valid. Syncthing deletes a file before it renames the new one, with seconds in between on a slow link.
          */
-        public static final Patience TRANSFERRED =
-                new Patience(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofSeconds(5));
+        public static final SettleTime TRANSFERRED =
+                new SettleTime(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofSeconds(5));
     }
 
     /**
@@ -83,26 +84,26 @@ public final class RegistryWatcher implements Stage {
      * @param requested is asked once before each poll; if true, the poll reports a change even if it sees none
      * @param changed called on the watcher's thread after a change, never twice at once; it should load the
      *     configuration again
-     * @param timeout supplies the waiting times at each change
+     * @param settleTime supplies the waiting times at each change
      * @param events gets one event when the listener throws, after which watching goes on
      */
     public RegistryWatcher(
             Supplier<Set<Path>> watched,
             BooleanSupplier requested,
             Runnable changed,
-            Supplier<Patience> timeout,
+            Supplier<SettleTime> settleTime,
             EventSink events) {
         this.watched = watched;
         this.requested = requested;
         this.changed = changed;
-        this.timeout = timeout;
+        this.settleTime = settleTime;
         this.events = events;
         this.worker = new PeriodicWorker(
                 "registry-watcher",
-                MAX_TURN,
+                MAX_ITERATION,
                 IDLE,
                 Duration.ofSeconds(1),
-                this::turn,
+                this::iterate,
                 failed -> events.emit(Event.error("registry_reload_failed").reason(describe(failed))));
     }
 
@@ -130,18 +131,18 @@ public final class RegistryWatcher implements Stage {
         worker.close();
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         if (!begun) {
             // Skip the first poll, so that the first health checks run sooner.
             begun = true;
             return FIRST_POLL;
         }
-        boolean asked = requested.getAsBoolean();
-        if (asked) {
+        boolean reloadRequested = requested.getAsBoolean();
+        if (reloadRequested) {
             events.emit(Event.info("reload_requested").reason("SIGHUP: the configuration files are read again"));
         }
         Map<Path, FileChangeFingerprint> now = poll();
-        boolean differs = asked || differ(known, now);
+        boolean differs = reloadRequested || differ(known, now);
         known = differs ? settle(now) : now;
         if (differs) {
             hints.ifPresent(inotify -> inotify.follow(known.keySet()));
@@ -158,7 +159,7 @@ public final class RegistryWatcher implements Stage {
 
     private Map<Path, FileChangeFingerprint> settle(Map<Path, FileChangeFingerprint> first)
             throws InterruptedException {
-        Patience wait = timeout.get();
+        SettleTime wait = settleTime.get();
         Map<Path, FileChangeFingerprint> last = first;
         Set<Path> there = new HashSet<>(known.isEmpty() ? atStart : present(known));
         Deadline latest = Deadline.after(wait.max());
@@ -180,17 +181,17 @@ public final class RegistryWatcher implements Stage {
         }
     }
 
-    private static Set<Path> present(Map<Path, FileChangeFingerprint> look) {
-        return look.entrySet().stream()
+    private static Set<Path> present(Map<Path, FileChangeFingerprint> fingerprints) {
+        return fingerprints.entrySet().stream()
                 .filter(entry -> !entry.getValue().equals(FileChangeFingerprint.MISSING))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
     private Map<Path, FileChangeFingerprint> poll() {
-        Map<Path, FileChangeFingerprint> stamps = new HashMap<>();
-        watched.get().forEach(path -> stamps.put(path, FileChangeFingerprint.of(path)));
-        return stamps;
+        Map<Path, FileChangeFingerprint> fingerprints = new HashMap<>();
+        watched.get().forEach(path -> fingerprints.put(path, FileChangeFingerprint.of(path)));
+        return fingerprints;
     }
 
     private static boolean differ(Map<Path, FileChangeFingerprint> before, Map<Path, FileChangeFingerprint> after) {

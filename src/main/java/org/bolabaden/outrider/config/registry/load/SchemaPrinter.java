@@ -22,21 +22,21 @@ public final class SchemaPrinter {
      * @param name the file's name without its extension
      */
     public static Optional<String> of(String name) {
-        Optional<FixedKeyMappingSchema<?>> form =
+        Optional<FixedKeyMappingSchema<?>> schema =
                 switch (name) {
                     case "services" -> Optional.of(RegistrySchema.ROOT);
-                    case "watcher" -> Optional.of(NodeSettingsSchema.FORM);
-                    case "distribution" -> Optional.of(DistributionSchema.FORM);
+                    case "watcher" -> Optional.of(NodeSettingsSchema.SCHEMA);
+                    case "distribution" -> Optional.of(DistributionSchema.SCHEMA);
                     default -> Optional.empty();
                 };
-        return form.map(described -> complete(name, described).toPrettyString() + "\n");
+        return schema.map(described -> complete(name, described).toPrettyString() + "\n");
     }
 
-    private static ObjectNode complete(String name, FixedKeyMappingSchema<?> form) {
+    private static ObjectNode complete(String name, FixedKeyMappingSchema<?> fileSchema) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
         schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
         schema.put("title", name + ".yaml of Outrider");
-        schema.setAll(form.schema());
+        schema.setAll(fileSchema.jsonSchema());
         schema.putObject("patternProperties").putObject("^x-");
         return schema;
     }

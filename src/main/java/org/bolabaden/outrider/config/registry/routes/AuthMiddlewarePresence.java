@@ -9,7 +9,8 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 public enum AuthMiddlewarePresence implements LowerCaseEnum {
     NONE,
     /**
-     * The route has a plugin or an unknown middleware, or an earlier release reports it as protected. It may be a login.
+     * The route has a plugin or an unknown middleware, or an earlier release reports it as protected. It may be a
+     * login.
      */
     OTHER,
     /** The route has a login: {@code basicAuth}, {@code digestAuth} or {@code forwardAuth}. */

@@ -30,7 +30,7 @@ public record ClientIpRequirements(List<String> allowed, boolean ownerOnly, bool
      * Returns the value of X-Outrider-List that the owner requires on the hop by headers: {@code node} if it must see
      * the client's address itself, else the route's allowed ranges, or "" if there are none.
      */
-    public String ticket() {
+    public String listHeader() {
         return ownerOnly ? HopHeaders.OF_NODE : HopHeaders.list(allowed);
     }
 }

@@ -16,16 +16,16 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param host the host whose requests the owners serve
  * @param askedName the host name in Outrider's own requests; for a pattern, one of the names that the rule takes
  * @param path a path that the rule matches, for links
- * @param guard which kind of middleware may answer in place of the application
+ * @param auth which kind of middleware may answer in place of the application
  * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
  * @param sticky whether a client stays with one container
- * @param variants how this node forwards the requests, for each scheme that the owners serve, HTTPS first
+ * @param routers how this node forwards the requests, for each scheme that the owners serve, HTTPS first
  * @param here the entry points at which this node accepts the route's requests
  * @param since when the route first appeared on a node
  * @param apart nodes that run another application under the same rule, and get none of this route's requests
  * @param copyPolicy how the labels spread traffic over copies; with one at a time, the service's backends are in the
  *     order in which they take over
- * @param mark this node's secret, for its own requests to the route
+ * @param secret this node's secret, for its own requests to the route
  */
 public record DiscoveredRoute(
         String router,
@@ -33,27 +33,27 @@ public record DiscoveredRoute(
         ClaimedHost host,
         String askedName,
         String path,
-        AuthMiddlewarePresence guard,
+        AuthMiddlewarePresence auth,
         boolean http2,
         boolean sticky,
-        List<HopRouterSettings> variants,
+        List<HopRouterSettings> routers,
         TraefikEntryPointNames here,
         Instant since,
         List<NodeName> apart,
         CopyPolicy copyPolicy,
-        Optional<HopSecret> mark) {
+        Optional<HopSecret> secret) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";
 
     public DiscoveredRoute {
         HostName.requireValid(askedName);
-        variants = List.copyOf(variants);
+        routers = List.copyOf(routers);
         apart = List.copyOf(apart);
     }
 
     /** Returns a URL at which a client reaches the route. */
     public String link() {
         // The path of a whole host is only that of its check.
-        return variants.getFirst().scheme().word() + "://" + askedName + (rule.contains("Path") ? path : "/");
+        return routers.getFirst().scheme().word() + "://" + askedName + (rule.contains("Path") ? path : "/");
     }
 }

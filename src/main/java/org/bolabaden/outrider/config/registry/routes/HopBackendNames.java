@@ -64,8 +64,8 @@ public final class HopBackendNames {
     /**
      * Returns the name of the HAProxy backend for the connections of a passthrough name, which is given with its port.
      */
-    public static String ofRelay(String passed) {
-        return PREFIX + "passed:" + passed;
+    public static String ofRelay(String passthroughName) {
+        return PREFIX + "passed:" + passthroughName;
     }
 
     /** Returns the prefix of a pool's name, to which HAProxy appends the request's host. */

@@ -19,20 +19,20 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param listener the listener of the PROXY hop in HAProxy; empty if no owner is known to accept the PROXY protocol
  * @param closed routes of other nodes that this node refuses, so that no other router gets their requests
  * @param peers the addresses of the other nodes
- * @param authorities the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
+ * @param cas the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
  * @param here the entry points at which this node takes clients
- * @param marks by which the nodes know each other's requests
- * @param waysBack for each route whose copy here may share its clients, this node's entry points by which the clients
- *     that it keeps come back to its labels
+ * @param secrets by which the nodes know each other's requests
+ * @param returnPaths for each route whose copy here may share its clients, this node's entry points by which the
+ *     clients that it keeps come back to its labels
  */
 public record HopConfig(
         Optional<Listener> listener,
         List<Closed> closed,
         List<String> peers,
-        String authorities,
+        String cas,
         TraefikEntryPointNames here,
-        HopSecrets marks,
-        Map<ServiceName, List<Target>> waysBack) {
+        HopSecrets secrets,
+        Map<ServiceName, List<Target>> returnPaths) {
 
     /** The hop settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final HopConfig NONE =
@@ -41,7 +41,7 @@ public record HopConfig(
     public HopConfig {
         closed = List.copyOf(closed);
         peers = List.copyOf(peers);
-        waysBack = Collections.unmodifiableMap(new TreeMap<>(waysBack));
+        returnPaths = Collections.unmodifiableMap(new TreeMap<>(returnPaths));
     }
 
     /** Creates the settings of a node none of whose copies may share its clients. */
@@ -49,22 +49,22 @@ public record HopConfig(
             Optional<Listener> listener,
             List<Closed> closed,
             List<String> peers,
-            String authorities,
+            String cas,
             TraefikEntryPointNames here,
-            HopSecrets marks) {
-        this(listener, closed, peers, authorities, here, marks, Map.of());
+            HopSecrets secrets) {
+        this(listener, closed, peers, cas, here, secrets, Map.of());
     }
 
-    public HopConfig withWaysBack(Map<ServiceName, List<Target>> ways) {
-        return new HopConfig(listener, closed, peers, authorities, here, marks, ways);
+    public HopConfig withReturnPaths(Map<ServiceName, List<Target>> returnPaths) {
+        return new HopConfig(listener, closed, peers, cas, here, secrets, returnPaths);
     }
 
     /**
      * Returns this node's entry point as one more owner of the route; empty if its copy never shares the clients of
      * that scheme.
      */
-    public Optional<Target> wayBack(ServiceName service, EntryPointScheme scheme) {
-        return waysBack.getOrDefault(service, List.of()).stream()
+    public Optional<Target> returnPath(ServiceName service, EntryPointScheme scheme) {
+        return returnPaths.getOrDefault(service, List.of()).stream()
                 .filter(own -> own.scheme() == scheme)
                 .findFirst();
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
  * <p>A node without the container passes a request on with one hop more, and passes on none that has made two. So no
  * request passes more than three nodes, whatever the nodes believe of each other.
  *
- * <p>A client can send these headers too. They count only in a request that has a {@link #MARK} or a {@link #NODE}, or
- * that comes from another node's address.
+ * <p>A client can send these headers too. They count only in a request that has a {@link #SECRET} or a {@link #NODE},
+ * or that comes from another node's address.
  */
 public final class HopHeaders {
     /** The header that counts the hops. */
@@ -56,20 +56,20 @@ public final class HopHeaders {
      * The header with the sender's {@link HopSecret}. HTTP forbids a proxy to pass this header on, so Traefik's rules
      * see it and the application does not, which might show it to a client. No client has a use for it in a request.
      */
-    public static final String MARK = "Proxy-Authenticate";
+    public static final String SECRET = "Proxy-Authenticate";
 
-    /** The beginning of the value of {@link #MARK}. */
-    public static final String MARK_PREFIX = "Outrider ";
+    /** The beginning of the value of {@link #SECRET}. */
+    public static final String SECRET_PREFIX = "Outrider ";
 
     /**
-     * The value of {@link #MARK} on a request that has been held. It is no node's secret, so it opens nothing. It has
+     * The value of {@link #SECRET} on a request that has been held. It is no node's secret, so it opens nothing. It has
      * the prefix, so a request that came from another node still meets the limit of hops and the guards.
      */
-    public static final String RELEASED = MARK_PREFIX + "released";
+    public static final String RELEASED = SECRET_PREFIX + "released";
 
     /**
      * The header with the {@linkplain HopSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send
-     * a {@link #MARK}.
+     * a {@link #SECRET}.
      */
     public static final String NODE = "X-Outrider-Node";
 
@@ -77,13 +77,13 @@ public final class HopHeaders {
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
     public static Map<String, String> ofLastHop(
-            String host, ClientIpRequirements requirements, Optional<HopSecret> mark) {
+            String host, ClientIpRequirements requirements, Optional<HopSecret> secret) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);
-        mark.ifPresent(own -> headers.put(MARK, own.header()));
+        secret.ifPresent(own -> headers.put(SECRET, own.header()));
         if (requirements.matter()) {
-            headers.put(LIST, requirements.forwarded() ? OF_NODE : requirements.ticket());
+            headers.put(LIST, requirements.forwarded() ? OF_NODE : requirements.listHeader());
         }
         return headers;
     }

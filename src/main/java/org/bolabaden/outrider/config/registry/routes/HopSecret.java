@@ -26,9 +26,9 @@ public record HopSecret(String secret) {
         return text.matches("[0-9a-f]{32}") ? Optional.of(new HopSecret(text)) : Optional.empty();
     }
 
-    /** The value of {@link HopHeaders#MARK}. */
+    /** The value of {@link HopHeaders#SECRET}. */
     public String header() {
-        return HopHeaders.MARK_PREFIX + secret;
+        return HopHeaders.SECRET_PREFIX + secret;
     }
 
     /**

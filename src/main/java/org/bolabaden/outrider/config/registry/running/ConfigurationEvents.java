@@ -71,29 +71,29 @@ final class ConfigurationEvents {
             Optional<RollbackPinnedRegistry> pinned,
             Optional<Registry> before,
             NodeSettings settings) {
-        List<Event> news = new ArrayList<>();
+        List<Event> pending = new ArrayList<>();
         switch (stay) {
             case RegistryReloadDecision.RolledBack back -> fault = "";
             case RegistryReloadDecision.Hold hold ->
-                held(hold, settings.source()).ifPresent(news::add);
-            case RegistryReloadDecision.Reject reject -> rejected(reject).ifPresent(news::add);
+                held(hold, settings.source()).ifPresent(pending::add);
+            case RegistryReloadDecision.Reject reject -> rejected(reject).ifPresent(pending::add);
         }
         if (pinned.isPresent()) {
             rolledBack(
                             pinned.get(),
                             before.map(Registry::version).orElse(pinned.get().overrides()))
-                    .ifPresent(news::add);
+                    .ifPresent(pending::add);
         } else {
             rollback = "";
             if (before.isEmpty()) {
-                news.add(lastGood(stay.stays()));
+                pending.add(lastGood(stay.stays()));
             }
         }
         String lines = String.join(
                 "\n", Stream.of(fault, rollback).filter(line -> !line.isEmpty()).toList());
         error = Optional.of(lines);
         // Set the error before emitting, so that a client which reads the status after an event sees the error.
-        news.forEach(events::emit);
+        pending.forEach(events::emit);
     }
 
     private Optional<Event> rolledBack(RollbackPinnedRegistry pinned, String from) {

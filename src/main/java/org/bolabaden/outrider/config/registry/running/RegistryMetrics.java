@@ -12,25 +12,25 @@ import org.bolabaden.outrider.support.observe.Version;
 public final class RegistryMetrics {
     private RegistryMetrics() {}
 
-    public static void register(RegistryReloader registry, MeterRegistry meters) {
+    public static void register(RegistryReloader reloader, MeterRegistry meters) {
         Gauge.builder("outrider.build.info", () -> 1)
                 .description("Always 1; Outrider's version is in the label.")
                 .tag("version", Version.number())
                 .register(meters);
-        loads(meters, registry, "success", RegistryReloader::loads);
-        loads(meters, registry, "failure", RegistryReloader::rejections);
-        loads(meters, registry, "held", RegistryReloader::holds);
+        loads(meters, reloader, "success", RegistryReloader::loads);
+        loads(meters, reloader, "failure", RegistryReloader::rejections);
+        loads(meters, reloader, "held", RegistryReloader::holds);
         Gauge.builder(
                         "outrider.registry.serving.last.good",
-                        registry,
-                        stage -> stage.error().isPresent() ? 1 : 0)
+                        reloader,
+                        source -> source.error().isPresent() ? 1 : 0)
                 .description(
                         "1 while an earlier services.yaml serves, because the files are broken, unconfirmed or rolled back.")
                 .register(meters);
         Gauge.builder(
                         "outrider.registry.last.good.timestamp",
-                        registry,
-                        stage -> stage.running().at().toEpochMilli() / 1e3)
+                        reloader,
+                        source -> source.running().at().toEpochMilli() / 1e3)
                 .baseUnit("seconds")
                 .description("When the running services.yaml took effect, in seconds since 1970.")
                 .register(meters);
@@ -38,10 +38,10 @@ public final class RegistryMetrics {
 
     private static void loads(
             MeterRegistry meters,
-            RegistryReloader registry,
+            RegistryReloader reloader,
             String result,
             java.util.function.ToLongFunction<RegistryReloader> count) {
-        FunctionCounter.builder("outrider.registry.loads", registry, stage -> (double) count.applyAsLong(stage))
+        FunctionCounter.builder("outrider.registry.loads", reloader, source -> (double) count.applyAsLong(source))
                 .description("Readings of services.yaml, by result.")
                 .tag("result", result)
                 .register(meters);

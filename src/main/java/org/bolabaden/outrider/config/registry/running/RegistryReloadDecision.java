@@ -70,12 +70,12 @@ sealed interface RegistryReloadDecision {
                 if (pinned.isPresent() && pinned.get().overrides().equals(registry.version())) {
                     yield new RolledBack(pinned.get().lastGood());
                 }
-                yield force || registry.allowShrink() ? new Take(good) : guarded(good, last.get(), guard);
+                yield force || registry.allowShrink() ? new Take(good) : judged(good, last.get(), guard);
             }
         };
     }
 
-    private static RegistryReloadDecision guarded(
+    private static RegistryReloadDecision judged(
             Reading.Good good,
             Optional<LastGoodRegistry> before,
             BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousRegistryChange>> guard) {

@@ -31,12 +31,12 @@ import org.bolabaden.outrider.support.observe.EventSink;
  */
 public final class RegistryReloader implements FailedWriteRetrier {
     // An edit counts as the undoing of the last one if it follows within this time.
-    private static final Duration UNDOING = Duration.ofMinutes(10);
+    private static final Duration UNDO_WINDOW = Duration.ofMinutes(10);
 
     private final ConfigurationDirectory directory;
     private final RegistryHistory history;
     private final InstantSource clock;
-    private final ConfigurationEvents notices;
+    private final ConfigurationEvents configEvents;
     private final Executor disk;
     private final AtomicLong loaded = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
@@ -46,7 +46,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
     private final ToIntBiFunction<NodeSettings, Registry> labelled;
     private Optional<RollbackPinnedRegistry> lastPinned = Optional.empty();
     private volatile Configuration running;
-    private volatile Optional<SuspiciousRegistryChange> holding = Optional.empty();
+    private volatile Optional<SuspiciousRegistryChange> heldChange = Optional.empty();
     private volatile String intended = "";
 
     /**
@@ -107,7 +107,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
         this.directory = directory;
         this.history = history;
         this.clock = clock;
-        this.notices = new ConfigurationEvents(events);
+        this.configEvents = new ConfigurationEvents(events);
         this.startedWith = start.settings();
         this.guard = start.guard();
         this.labelled = start.labelled();
@@ -132,7 +132,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
             if (now.settings().equals(before.settings()) && now.registry().equals(before.registry())) {
                 return Optional.empty();
             }
-            notices.settings(startedWith, before.settings(), now.settings());
+            configEvents.settings(startedWith, before.settings(), now.settings());
             running = now;
             return Optional.of(now);
         } catch (ConfigurationException nothingRuns) {
@@ -142,12 +142,12 @@ public final class RegistryReloader implements FailedWriteRetrier {
 
     /** Returns whether the files are held back because the change looks like an accident. */
     public boolean isHeld() {
-        return holding.isPresent();
+        return heldChange.isPresent();
     }
 
     /** Returns why the files are held back; empty if they are not. */
     public Optional<SuspiciousRegistryChange> heldChange() {
-        return holding;
+        return heldChange;
     }
 
     /** Returns true if a command such as {@code outrider node remove} has made that version, and no other one since. */
@@ -194,7 +194,8 @@ public final class RegistryReloader implements FailedWriteRetrier {
                 force,
                 (ran, next) -> massRemoval(reading.settings(), ran.registry(), next)
                         .or(() -> suspect(reading.settings(), ran, next, present.isPresent())));
-        holding = decision instanceof RegistryReloadDecision.Hold hold ? Optional.of(hold.change()) : Optional.empty();
+        heldChange =
+                decision instanceof RegistryReloadDecision.Hold hold ? Optional.of(hold.change()) : Optional.empty();
         return switch (decision) {
             case RegistryReloadDecision.Take take -> {
                 pinned.ifPresent(over -> history.unpin());
@@ -203,7 +204,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
             }
             case RegistryReloadDecision.Stay stay -> {
                 count(stay);
-                notices.stay(stay, pinned, present.map(Configuration::registry), reading.settings());
+                configEvents.stay(stay, pinned, present.map(Configuration::registry), reading.settings());
                 NodeSettings settings = pinned.isPresent()
                         ? reading.settings()
                         : present.map(Configuration::settings).orElse(reading.settings());
@@ -220,17 +221,17 @@ public final class RegistryReloader implements FailedWriteRetrier {
 
     private Optional<SuspiciousRegistryChange> suspect(
             NodeSettings settings, LastGoodRegistry ran, Registry next, boolean runs) {
-        if (ran.registry().version().equals(next.version()) || intention(next).isNoted()) {
+        if (ran.registry().version().equals(next.version()) || approval(next).isNoted()) {
             return Optional.empty();
         }
         return guard.suspect(
                 settings,
                 ran.registry(),
                 next,
-                runs && ran.since().plus(UNDOING).isAfter(clock.instant()));
+                runs && ran.since().plus(UNDO_WINDOW).isAfter(clock.instant()));
     }
 
-    private RegistryChangeApprovalFile intention(Registry registry) {
+    private RegistryChangeApprovalFile approval(Registry registry) {
         return new RegistryChangeApprovalFile(startedWith.stateDir(), registry.version());
     }
 
@@ -246,9 +247,9 @@ public final class RegistryReloader implements FailedWriteRetrier {
     private Configuration take(Reading.Good reading, Optional<Configuration> present) {
         loaded.incrementAndGet();
         Registry registry = reading.loaded().registry();
-        if (intention(registry).isNoted()) {
+        if (approval(registry).isNoted()) {
             intended = registry.version();
-            intention(registry).forget();
+            approval(registry).forget();
         } else if (!isIntended(registry.version())) {
             intended = "";
         }
@@ -256,7 +257,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
         Instant since = same.map(Configuration::at).orElseGet(clock::instant);
         boolean changed =
                 same.filter(runs -> runs.settings().equals(reading.settings())).isEmpty();
-        notices.taken(present.map(Configuration::registry), registry, changed);
+        configEvents.taken(present.map(Configuration::registry), registry, changed);
         disk.execute(() -> history.keep(reading.loaded(), since));
         return new Configuration(reading.settings(), registry, since);
     }
@@ -307,7 +308,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
      * they agree.
      */
     public Optional<String> error() {
-        return notices.error();
+        return configEvents.error();
     }
 
     /** Returns the files and directories whose change requires a {@link #reload}. */

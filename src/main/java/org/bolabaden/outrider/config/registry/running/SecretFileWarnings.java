@@ -65,10 +65,10 @@ public final class SecretFileWarnings implements Stage {
         Set<String> found = new TreeSet<>();
         paths.forEach((setting, file) -> {
             try {
-                SecretWarnings.ofGuessing(setting, file).ifPresent(doubt -> {
-                    found.add(doubt);
-                    if (!guessable.isPresent(doubt)) {
-                        events.emit(Event.warn("token_guessable").reason(setting + ": " + doubt));
+                SecretWarnings.ofGuessing(setting, file).ifPresent(warning -> {
+                    found.add(warning);
+                    if (!guessable.isPresent(warning)) {
+                        events.emit(Event.warn("token_guessable").reason(setting + ": " + warning));
                     }
                 });
             } catch (IOException unreadable) {

@@ -74,7 +74,7 @@ public record HealthCheckDampingSettings(
          * Returns the longest hold-down after a backend's last change: the time for the penalty to decay from the
          * ceiling to reuse.
          */
-        public Duration longestHold() {
+        public Duration maxHold() {
             return Duration.ofMillis(
                     Math.round(halfLife.toMillis() * Math.log((double) ceiling / reuse) / Math.log(2)));
         }

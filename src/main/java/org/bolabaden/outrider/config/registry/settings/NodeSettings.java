@@ -143,7 +143,7 @@ public record NodeSettings(
      * @param jitter each regular interval is shortened by up to this share of itself; 0 to 0.5
      * @param maxConcurrent checks in flight at once; a check beyond it is late, not failed; 1 to 65536
      * @param passive whether a sign of a fault in HAProxy's own counters triggers a check of the backend at once
-     * @param judgement how one backend is judged beyond rise and fall
+     * @param damping how one backend is judged beyond rise and fall
      * @param pool what a pool does beyond up and down
      * @param frontDoor how this node checks its own proxy; empty if it does not
      */
@@ -155,7 +155,7 @@ public record NodeSettings(
             double jitter,
             int maxConcurrent,
             boolean passive,
-            HealthCheckDampingSettings judgement,
+            HealthCheckDampingSettings damping,
             LoadBalancingSettings pool,
             Optional<FrontDoorSettings> frontDoor) {
         public static final HealthChecks DEFAULT = new HealthChecks(

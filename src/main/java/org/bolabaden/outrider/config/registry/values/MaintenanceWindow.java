@@ -82,15 +82,15 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
      * @param length how long it lasts; 1 minute to 7 days
      */
     public record Recurring(Set<DayOfWeek> days, LocalTime at, Duration length, ZoneId zone) implements Timing {
-        public static final Duration MIN = Duration.ofMinutes(1);
-        public static final Duration MAX = Duration.ofDays(7);
+        public static final Duration MIN_LENGTH = Duration.ofMinutes(1);
+        public static final Duration MAX_LENGTH = Duration.ofDays(7);
         private static final int WEEK = 7;
 
         public Recurring {
             if (days.isEmpty()) {
                 throw new IllegalArgumentException("no day");
             }
-            if (length.compareTo(MIN) < 0 || length.compareTo(MAX) > 0) {
+            if (length.compareTo(MIN_LENGTH) < 0 || length.compareTo(MAX_LENGTH) > 0) {
                 throw new IllegalArgumentException("length out of range: " + length + " (1m to 7d)");
             }
             days = Set.copyOf(EnumSet.copyOf(days));

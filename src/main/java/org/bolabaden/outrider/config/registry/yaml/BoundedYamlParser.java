@@ -32,9 +32,9 @@ import org.snakeyaml.engine.v2.schema.Schema;
  */
 public final class BoundedYamlParser<V> {
     /** The limit on nesting, which is far deeper than any real configuration. */
-    private static final int DEEPEST = 40;
+    private static final int MAX_DEPTH = 40;
 
-    private static final int SMALLEST_BUFFER = 1_024;
+    private static final int MIN_BUFFER = 1_024;
     private static final int MAX_BUFFERS = 32;
     // An alias of one long text counts as one value, but each use of it may be copied.
     private static final int MAX_ALIASED_MIB = 16;
@@ -109,7 +109,7 @@ public final class BoundedYamlParser<V> {
                 .setCodePointLimit(Integer.MAX_VALUE)
                 // The buffer grows with the longest line, because the library copies a whole line again for each buffer
                 // that it reads of it.
-                .setBufferSize(Math.max(SMALLEST_BUFFER, longestLine(text) / MAX_BUFFERS))
+                .setBufferSize(Math.max(MIN_BUFFER, longestLine(text) / MAX_BUFFERS))
                 .build();
         this.events = new ParserImpl(settings, new StreamReader(settings, new SurrogatePairPreservingReader(text)));
         this.resolver = schema.getScalarResolver();
@@ -206,8 +206,8 @@ public final class BoundedYamlParser<V> {
     }
 
     private void reach(int level, Event event) {
-        if (level > DEEPEST) {
-            throw new ComposerException("nested more than " + DEEPEST + " levels deep", event.getStartMark());
+        if (level > MAX_DEPTH) {
+            throw new ComposerException("nested more than " + MAX_DEPTH + " levels deep", event.getStartMark());
         }
         reached = Math.max(reached, level);
     }

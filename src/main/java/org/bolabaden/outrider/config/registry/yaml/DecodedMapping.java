@@ -27,7 +27,7 @@ public final class DecodedMapping extends DecodedValuesByKey {
         for (Key<?> key : keys) {
             mapping.find(key.name()).ifPresent(entry -> {
                 present.add(key.name());
-                key.form()
+                key.schema()
                         .located()
                         .decode(entry.value(), cursor.key(key.name()))
                         .ifPresent(value -> values.put(key.name(), value));
@@ -51,7 +51,7 @@ public final class DecodedMapping extends DecodedValuesByKey {
         return mapping;
     }
 
-    public YamlDecodeCursor where() {
+    public YamlDecodeCursor cursor() {
         return cursor;
     }
 }

@@ -41,7 +41,7 @@ public class DecodedValuesByKey {
 
     /** The value of a key that is required, or has a default. */
     public final <T> T value(Key<T> key) {
-        return get(key).or(key::standard)
+        return get(key).or(key::defaultValue)
                 .orElseThrow(() -> new IllegalStateException("neither a value nor a default for " + key.name()));
     }
 

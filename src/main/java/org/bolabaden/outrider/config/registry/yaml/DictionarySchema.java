@@ -36,10 +36,10 @@ public record DictionarySchema<K, V>(ScalarSchema<K> name, Schema<V> value, Stri
     }
 
     @Override
-    public ObjectNode schema() {
+    public ObjectNode jsonSchema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("type", "object");
-        node.set("propertyNames", name.schema());
-        node.set("additionalProperties", value.schema());
+        node.set("propertyNames", name.jsonSchema());
+        node.set("additionalProperties", value.jsonSchema());
         return node;
     }
 }

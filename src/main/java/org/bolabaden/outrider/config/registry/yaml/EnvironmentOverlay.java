@@ -22,16 +22,16 @@ public final class EnvironmentOverlay {
     }
 
     /** Returns the file's mapping with the values that environment variables override. */
-    public YamlNode over(YamlNode file, FixedKeyMappingSchema<?> form) {
-        return file instanceof YamlNode.Mapping mapping ? over(mapping, form, PREFIX) : file;
+    public YamlNode over(YamlNode file, FixedKeyMappingSchema<?> schema) {
+        return file instanceof YamlNode.Mapping mapping ? over(mapping, schema, PREFIX) : file;
     }
 
-    private YamlNode.Mapping over(YamlNode.Mapping mapping, FixedKeyMappingSchema<?> form, String prefix) {
+    private YamlNode.Mapping over(YamlNode.Mapping mapping, FixedKeyMappingSchema<?> schema, String prefix) {
         List<YamlNode.Entry> entries = new ArrayList<>(mapping.entries());
-        for (Key<?> key : form.keys()) {
+        for (Key<?> key : schema.keys()) {
             String variable = prefix + "_" + key.name().toUpperCase(Locale.ROOT).replace('-', '_');
             Optional<YamlNode.Entry> written = mapping.find(key.name());
-            replacement(key.form(), written.map(YamlNode.Entry::value), variable)
+            replacement(key.schema(), written.map(YamlNode.Entry::value), variable)
                     .ifPresent(value -> {
                         written.ifPresent(entries::remove);
                         entries.add(new YamlNode.Entry(name(key, value.position()), value));
@@ -40,9 +40,9 @@ public final class EnvironmentOverlay {
         return new YamlNode.Mapping(mapping.position(), entries);
     }
 
-    private Optional<YamlNode> replacement(Schema<?> form, Optional<YamlNode> written, String variable) {
-        return switch (form) {
-            case PositionAwareSchema<?, ?> located -> replacement(located.form(), written, variable);
+    private Optional<YamlNode> replacement(Schema<?> schema, Optional<YamlNode> written, String variable) {
+        return switch (schema) {
+            case PositionAwareSchema<?, ?> located -> replacement(located.inner(), written, variable);
             case ScalarSchema<?> scalar ->
                 Optional.ofNullable(environment.get(variable))
                         .filter(text -> !text.isEmpty())

@@ -7,16 +7,16 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Collects the errors of one load, so that a user sees all of them at once. It is not thread-safe. */
 public final class ErrorCollector {
     // The number of errors is limited: no user reads more, and a hostile file must not fill the memory.
-    private static final int MAX = 500;
+    private static final int MAX_ERRORS = 500;
     private static final int MAX_MESSAGE = 600;
 
     private final List<ConfigurationError> errors = new ArrayList<>();
 
     public void add(SourcePosition position, String message) {
-        if (errors.size() > MAX) {
+        if (errors.size() > MAX_ERRORS) {
             return;
         }
-        String text = errors.size() == MAX
+        String text = errors.size() == MAX_ERRORS
                 ? "too many errors, the rest is not shown"
                 : oneLine(YamlDecodeCursor.shown(message));
         errors.add(new ConfigurationError(position.file(), position.line(), position.column(), text));

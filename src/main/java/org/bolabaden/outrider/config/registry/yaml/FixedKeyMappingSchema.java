@@ -77,7 +77,7 @@ public record FixedKeyMappingSchema<T>(
                 .forEach(key -> cursor.error(
                         mapping.position(),
                         "'" + key.name() + "' is missing, expected "
-                                + key.form().expected()));
+                                + key.schema().expected()));
         DecodedMapping fields = DecodedMapping.decode(mapping, keys, cursor);
         requireOneGroup(fields);
         return build.apply(fields);
@@ -122,17 +122,17 @@ public record FixedKeyMappingSchema<T>(
 
         if (begun.size() != 1) {
             String found = begun.isEmpty() ? "incomplete, " : "too many keys, ";
-            mapping.error(found + wanted());
+            mapping.error(found + expectedGroups());
             return;
         }
         for (Key<?> key : begun.getFirst()) {
             if (!mapping.has(key)) {
-                mapping.error("'" + key.name() + "' is missing, " + wanted());
+                mapping.error("'" + key.name() + "' is missing, " + expectedGroups());
             }
         }
     }
 
-    private String wanted() {
+    private String expectedGroups() {
         return "expected either "
                 + String.join(
                         " or ",
@@ -144,11 +144,11 @@ public record FixedKeyMappingSchema<T>(
     }
 
     @Override
-    public ObjectNode schema() {
+    public ObjectNode jsonSchema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("type", "object");
         ObjectNode properties = node.putObject("properties");
         for (Key<?> key : keys) {
-            ObjectNode property = key.form().schema();
+            ObjectNode property = key.schema().jsonSchema();
             property.put("description", key.documentation());
             key.shown().ifPresent(value -> property.set("default", value));
             properties.set(key.name(), property);

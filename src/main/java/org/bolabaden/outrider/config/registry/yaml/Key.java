@@ -11,30 +11,30 @@ import java.util.Optional;
  * One key of a mapping.
  *
  * @param name the key as it is written in the file
- * @param form the schema of its value
+ * @param schema the schema of its value
  * @param required whether the key must be present
- * @param standard the default value; empty if there is none, or if only the documentation describes it
+ * @param defaultValue the default value; empty if there is none, or if only the documentation describes it
  * @param shown the default as the JSON Schema and the reference page show it
  * @param documentation one sentence for the JSON Schema and the reference page
  */
 public record Key<T>(
         String name,
-        Schema<T> form,
+        Schema<T> schema,
         boolean required,
-        Optional<T> standard,
+        Optional<T> defaultValue,
         Optional<JsonNode> shown,
         String documentation) {
-    public static <T> Key<T> required(String name, Schema<T> form, String documentation) {
-        return new Key<>(name, form, true, Optional.empty(), Optional.empty(), documentation);
+    public static <T> Key<T> required(String name, Schema<T> schema, String documentation) {
+        return new Key<>(name, schema, true, Optional.empty(), Optional.empty(), documentation);
     }
 
-    public static <T> Key<T> optional(String name, Schema<T> form, String documentation) {
-        return new Key<>(name, form, false, Optional.empty(), Optional.empty(), documentation);
+    public static <T> Key<T> optional(String name, Schema<T> schema, String documentation) {
+        return new Key<>(name, schema, false, Optional.empty(), Optional.empty(), documentation);
     }
 
     /** Returns an optional key with a default value. */
-    public static <T> Key<T> optional(String name, Schema<T> form, T standard, String documentation) {
-        return optional(name, form, documentation).byDefault(standard);
+    public static <T> Key<T> optional(String name, Schema<T> schema, T defaultValue, String documentation) {
+        return optional(name, schema, documentation).byDefault(defaultValue);
     }
 
     /** Returns this key with a default value. */
@@ -56,6 +56,6 @@ public record Key<T>(
 
     /** Returns this key with a default that the documentation shows as the given JSON value. */
     public Key<T> byDefault(T value, JsonNode node) {
-        return new Key<>(name, form, required, Optional.of(value), Optional.of(node), documentation);
+        return new Key<>(name, schema, required, Optional.of(value), Optional.of(node), documentation);
     }
 }

@@ -46,12 +46,12 @@ public record ListSchema<T>(Schema<T> item, int min, String expected) implements
     }
 
     @Override
-    public ObjectNode schema() {
+    public ObjectNode jsonSchema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("type", "array");
         if (min > 0) {
             node.put("minItems", min);
         }
-        node.set("items", item.schema());
+        node.set("items", item.jsonSchema());
         return node;
     }
 }

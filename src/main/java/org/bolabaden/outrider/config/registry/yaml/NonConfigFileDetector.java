@@ -12,13 +12,13 @@ public final class NonConfigFileDetector {
     private NonConfigFileDetector() {}
 
     /** Returns whether a parsed file is unrelated: it has no key of the schema, not even a misspelt one. */
-    public static boolean is(YamlNode file, FixedKeyMappingSchema<?> form) {
+    public static boolean is(YamlNode file, FixedKeyMappingSchema<?> schema) {
         return file instanceof YamlNode.Mapping mapping
                 && !mapping.entries().isEmpty()
                 && mapping.entries().stream()
                         .map(entry -> entry.key().text())
                         .noneMatch(key -> key.startsWith("x-")
-                                || SpellingSuggester.of(key, names(form)).isPresent());
+                                || SpellingSuggester.of(key, names(schema)).isPresent());
     }
 
     /**
@@ -26,8 +26,8 @@ public final class NonConfigFileDetector {
      *
      * @param file the parsed file; empty if it is not valid YAML
      */
-    public static boolean isNoPartOf(FixedKeyMappingSchema<?> form, SourceFile source, Optional<YamlNode> file) {
-        List<String> names = names(form);
+    public static boolean isNoPartOf(FixedKeyMappingSchema<?> schema, SourceFile source, Optional<YamlNode> file) {
+        List<String> names = names(schema);
         if (file.isPresent()) {
             return !(file.get() instanceof YamlNode.Mapping mapping)
                     || mapping.entries().stream()
@@ -40,8 +40,8 @@ public final class NonConfigFileDetector {
                         .isPresent();
     }
 
-    private static List<String> names(FixedKeyMappingSchema<?> form) {
-        return java.util.stream.Stream.concat(form.keys().stream().map(Key::name), form.refused().keySet().stream())
+    private static List<String> names(FixedKeyMappingSchema<?> schema) {
+        return java.util.stream.Stream.concat(schema.keys().stream().map(Key::name), schema.refused().keySet().stream())
                 .toList();
     }
 }

@@ -22,9 +22,9 @@ public record OneOrListSchema<T>(ScalarSchema<T> one) implements Schema<List<T>>
     }
 
     @Override
-    public ObjectNode schema() {
+    public ObjectNode jsonSchema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.putArray("anyOf").add(one.schema()).add(several().schema());
+        node.putArray("anyOf").add(one.jsonSchema()).add(several().jsonSchema());
         return node;
     }
 

@@ -14,8 +14,8 @@ public final class ParserMessageRedactor {
     private ParserMessageRedactor() {}
 
     /** Returns a parser's message or context without the text that it quotes from the file. */
-    public static String of(String said) {
-        Matcher found = FOUND.matcher(said);
-        return found.find() ? said.substring(0, found.end()) : said;
+    public static String of(String message) {
+        Matcher found = FOUND.matcher(message);
+        return found.find() ? message.substring(0, found.end()) : message;
     }
 }

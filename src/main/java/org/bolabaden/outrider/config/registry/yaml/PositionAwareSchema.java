@@ -7,25 +7,25 @@ import java.util.function.BiFunction;
 /**
  * A schema that converts the value of another schema, with access to the value's position in the file.
  *
- * @param form the schema of the written value
+ * @param inner the schema of the written value
  * @param make converts the value; it returns empty after reporting an error
  */
 public record PositionAwareSchema<S, T>(
-        Schema<S> form, BiFunction<ValueWithPosition<S>, YamlDecodeCursor, Optional<T>> make) implements Schema<T> {
+        Schema<S> inner, BiFunction<ValueWithPosition<S>, YamlDecodeCursor, Optional<T>> make) implements Schema<T> {
     @Override
     public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
-        return form.decode(value, cursor)
+        return inner.decode(value, cursor)
                 .flatMap(written ->
                         make.apply(new ValueWithPosition<>(written, value.position(), cursor.path()), cursor));
     }
 
     @Override
-    public ObjectNode schema() {
-        return form.schema();
+    public ObjectNode jsonSchema() {
+        return inner.jsonSchema();
     }
 
     @Override
     public String expected() {
-        return form.expected();
+        return inner.expected();
     }
 }

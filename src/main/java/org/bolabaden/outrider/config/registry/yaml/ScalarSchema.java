@@ -163,7 +163,7 @@ public record ScalarSchema<T>(
     }
 
     @Override
-    public ObjectNode schema() {
+    public ObjectNode jsonSchema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         schemaWriter.accept(node);
         return node;

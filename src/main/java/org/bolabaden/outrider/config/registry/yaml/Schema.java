@@ -18,7 +18,7 @@ public interface Schema<T> {
     Optional<T> decode(YamlNode value, YamlDecodeCursor cursor);
 
     /** Returns the value's JSON Schema, as a new tree each time. */
-    ObjectNode schema();
+    ObjectNode jsonSchema();
 
     /** Describes the expected value for error messages, as in "expected a whole number from 1 to 65535". */
     String expected();

@@ -26,11 +26,11 @@ public record ShorthandSchema<T>(ScalarSchema<T> brief, FixedKeyMappingSchema<T>
     }
 
     @Override
-    public ObjectNode schema() {
+    public ObjectNode jsonSchema() {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         ArrayNode forms = node.putArray("anyOf");
-        forms.add(brief.schema());
-        forms.add(full.schema());
+        forms.add(brief.jsonSchema());
+        forms.add(full.jsonSchema());
         return node;
     }
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.TextFileDecoder;
 /** The bytes of one file, read once. */
 public final class SourceFile {
     /** The size limit of a file, enough for about 30,000 backends. A larger file is assumed to be an accident. */
-    public static final int MAX = 4 * 1024 * 1024;
+    public static final int MAX_BYTES = 4 * 1024 * 1024;
 
     private final Path path;
     private final byte[] bytes;
@@ -50,9 +50,9 @@ public final class SourceFile {
                 return Optional.empty();
             }
             try (InputStream in = Files.newInputStream(path)) {
-                byte[] bytes = in.readNBytes(MAX + 1);
-                if (bytes.length > MAX) {
-                    errors.add(start, "the file is too large, expected at most " + MAX / 1024 / 1024 + " MiB");
+                byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+                if (bytes.length > MAX_BYTES) {
+                    errors.add(start, "the file is too large, expected at most " + MAX_BYTES / 1024 / 1024 + " MiB");
                     return Optional.empty();
                 }
                 return Optional.of(new SourceFile(path, bytes));

@@ -7,13 +7,13 @@ import java.util.Optional;
 
 /** Finds the known name that a misspelt one was meant to be. */
 public final class SpellingSuggester {
-    private static final int MAX = 40;
+    private static final int MAX_LENGTH = 40;
 
     private SpellingSuggester() {}
 
     /** Returns the closest candidate, if it is close enough that the guess is more often right than wrong. */
     public static Optional<String> of(String written, List<String> candidates) {
-        if (written.isEmpty() || written.length() > MAX) {
+        if (written.isEmpty() || written.length() > MAX_LENGTH) {
             return Optional.empty();
         }
         String plain = plain(written);
@@ -32,13 +32,13 @@ public final class SpellingSuggester {
         int[][] edits = new int[from.length() + 1][to.length() + 1];
         for (int i = 0; i <= from.length(); i++) {
             for (int j = 0; j <= to.length(); j++) {
-                edits[i][j] = i == 0 || j == 0 ? i + j : fewest(edits, from, i, to, j);
+                edits[i][j] = i == 0 || j == 0 ? i + j : minEdits(edits, from, i, to, j);
             }
         }
         return edits[from.length()][to.length()];
     }
 
-    private static int fewest(int[][] edits, String from, int i, String to, int j) {
+    private static int minEdits(int[][] edits, String from, int i, String to, int j) {
         boolean same = from.charAt(i - 1) == to.charAt(j - 1);
         boolean swapped =
                 i > 1 && j > 1 && from.charAt(i - 1) == to.charAt(j - 2) && from.charAt(i - 2) == to.charAt(j - 1);

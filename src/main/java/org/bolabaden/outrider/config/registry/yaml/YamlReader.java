@@ -56,16 +56,16 @@ public record YamlReader(ErrorCollector errors, Predicate<String> keys) {
         } catch (BoundedYamlParser.RefusedException refused) {
             errors.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
-            SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
+            SourcePosition position = place(file, malformed.getProblemMark().or(malformed::getContextMark));
             String remedy = new YamlSyntaxErrorHints(
-                            text.lines().limit(where.line()).toList(),
-                            where.column(),
+                            text.lines().limit(position.line()).toList(),
+                            position.column(),
                             String.valueOf(malformed.getProblem()),
                             place(file, malformed.getContextMark()).line(),
                             String.valueOf(malformed.getContext()),
                             keys)
                     .remedy();
-            errors.add(where, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
+            errors.add(position, "not valid YAML: " + (remedy.isEmpty() ? sentence(malformed) : remedy));
         } catch (YamlEngineException malformed) {
             errors.add(
                     SourcePosition.startOf(file.path()),

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  *
  * @param lines the file's lines, up to the one at which parsing failed
  * @param column the column of the failure, from 1
- * @param problem the parser's message
+ * @param message the parser's message
  * @param begun the line, from 1, at which the construct being parsed began
  * @param what the parser's name for that construct; may be empty
  * @param keys tests whether a word is a key of Outrider's files
  */
 record YamlSyntaxErrorHints(
-        List<String> lines, int column, String problem, int begun, String what, Predicate<String> keys) {
+        List<String> lines, int column, String message, int begun, String what, Predicate<String> keys) {
     private static final Pattern UNSEEN_SPACE = Pattern.compile("[\u00a0\u2007\u202f\u3000]");
     private static final Pattern WINDOWS_IN_QUOTES = Pattern.compile("\"[A-Za-z]:\\\\");
     // Matches a key without a space after its colon, but not an address or a URL: "- node1:8080" is a backend.
@@ -107,7 +107,7 @@ record YamlSyntaxErrorHints(
 
     private Optional<String> escape() {
         return when(
-                problem.contains("escape"),
+                message.contains("escape"),
                 "a \\ in double quotes begins an escape, expected single quotes around the text");
     }
 
@@ -130,7 +130,7 @@ record YamlSyntaxErrorHints(
 
     private Optional<String> indented() {
         return when(
-                problem.contains("but found '<block"),
+                message.contains("but found '<block"),
                 "the line is indented differently from the rest of its block, expected the same number of spaces");
     }
 

@@ -65,7 +65,7 @@ record YamlTreeBuilder(Path file, ErrorCollector errors) implements BoundedYamlP
                                             ? " " + PrintableText.text(other.text())
                                             : "")
                                     + " is not text, expected a name (in quotes)");
-                case YamlNode.Refused told -> {}
+                case YamlNode.Refused reported -> {}
                 default -> errors.add(pair.key().position(), "the key is not text, expected a name");
             }
         }
@@ -106,7 +106,7 @@ record YamlTreeBuilder(Path file, ErrorCollector errors) implements BoundedYamlP
             case YamlNode.Sequence several
             when several.items().stream().noneMatch(YamlNode.Sequence.class::isInstance) ->
                 several.items().forEach(one -> merge(one, entries));
-            case YamlNode.Refused told -> {}
+            case YamlNode.Refused reported -> {}
             default ->
                 errors.add(
                         value.position(),

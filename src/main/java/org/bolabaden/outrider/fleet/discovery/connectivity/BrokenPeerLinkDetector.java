@@ -59,23 +59,24 @@ public final class BrokenPeerLinkDetector implements TraefikReachabilityListener
     }
 
     @Override
-    public synchronized Duration checked(Endpoint edge, TraefikReachability seen) {
-        PeerLinkProbeInterval pace = new PeerLinkProbeInterval(others.size());
-        Duration pause = pace.usual();
+    public synchronized Duration checked(Endpoint edge, TraefikReachability reachability) {
+        PeerLinkProbeInterval interval = new PeerLinkProbeInterval(others.size());
+        Duration pause = interval.usual();
         for (Map.Entry<NodeName, Other> other : others.entrySet()) {
             if (other.getValue().edge().equals(edge)) {
-                PeerLinkState state = advance(other.getKey(), seen.connection().orElseThrow(), pace);
-                pause = Collections.min(List.of(pause, state.pause(pace)));
+                PeerLinkState state =
+                        advance(other.getKey(), reachability.connection().orElseThrow(), interval);
+                pause = Collections.min(List.of(pause, state.pause(interval)));
             }
         }
         return pause;
     }
 
-    private PeerLinkState advance(NodeName node, ConnectOutcome outcome, PeerLinkProbeInterval pace) {
+    private PeerLinkState advance(NodeName node, ConnectOutcome outcome, PeerLinkProbeInterval interval) {
         PeerLinkState before = Objects.requireNonNull(states.get(node));
         boolean needsRelays =
                 outcome != ConnectOutcome.ACCEPTED || before.detour().isPresent();
-        PeerLinkState after = before.after(outcome, needsRelays ? relays(node) : List.of(), pace);
+        PeerLinkState after = before.after(outcome, needsRelays ? relays(node) : List.of(), interval);
         if (!after.equals(before)) {
             states.put(node, after);
             publish();
@@ -89,7 +90,7 @@ public final class BrokenPeerLinkDetector implements TraefikReachabilityListener
                 .filter(relay -> !relay.getKey().equals(to) && links.reachesDirectly(relay.getKey()))
                 .filter(relay -> relay.getValue()
                         .links()
-                        .filter(said -> said.reachesDirectly(to))
+                        .filter(report -> report.reachesDirectly(to))
                         .isPresent())
                 .sorted(Comparator.comparing((Map.Entry<NodeName, Other> relay) ->
                                 !relay.getValue().carries())

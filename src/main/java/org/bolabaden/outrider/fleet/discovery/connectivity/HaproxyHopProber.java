@@ -25,24 +25,24 @@ public final class HaproxyHopProber {
     private static final int NAMES_TRIED = 3;
     // HAProxy may be silent this long before this node stops forwarding through it. A restart takes less, and should
     // not change Traefik's file twice.
-    private static final Duration SILENCE = Duration.ofSeconds(3);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
     // Just under a second, so that HAProxy is pinged in each of the worker's one-second rounds, even if one starts
     // early.
     private static final Duration BETWEEN_PINGS = Duration.ofMillis(900);
-    private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
-    private static final Duration QUICKLY = Duration.ofMillis(200);
+    private static final Duration BETWEEN_TRAEFIK_PROBES = Duration.ofMinutes(5);
+    private static final Duration MIN_RETRY_PAUSE = Duration.ofMillis(200);
     // A connection test must fail this long before it is reported, since HAProxy and Traefik need a moment to load new
     // files.
     private static final Duration SETTLING = Duration.ofSeconds(10);
-    private static final Duration SLOWLY = Duration.ofSeconds(10);
+    private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(10);
 
-    private final TraefikProbeRateLimiters budgets;
+    private final TraefikProbeRateLimiters rateLimiters;
     private final Set<NodeEntryPoint> through;
     private final Map<NodeEntryPoint, String> faults = new TreeMap<>();
     private final Map<NodeEntryPoint, Retry> retries = new TreeMap<>();
     private Deadline nextPing = Deadline.now();
-    private Deadline silentTooLong = Deadline.after(SILENCE);
-    private Deadline nextTraefikLook = Deadline.now();
+    private Deadline silentTooLong = Deadline.after(MAX_SILENCE);
+    private Deadline nextTraefikProbe = Deadline.now();
     private boolean answered = true;
 
     /**
@@ -57,8 +57,8 @@ public final class HaproxyHopProber {
     private record Retry(long failingSince, Deadline due) {}
 
     /** Starts with the peers' entry points that an earlier process reached through this node's HAProxy. */
-    public HaproxyHopProber(Set<NodeEntryPoint> known, TraefikProbeRateLimiters budgets) {
-        this.budgets = budgets;
+    public HaproxyHopProber(Set<NodeEntryPoint> known, TraefikProbeRateLimiters rateLimiters) {
+        this.rateLimiters = rateLimiters;
         this.through = new TreeSet<>(known);
     }
 
@@ -108,19 +108,19 @@ public final class HaproxyHopProber {
         // The time in which the worker has rested was no silence.
         boolean rested = answered && nextPing.plus(BETWEEN_PINGS).hasPassed();
         if (rested) {
-            silentTooLong = Deadline.after(SILENCE.minusSeconds(1));
+            silentTooLong = Deadline.after(MAX_SILENCE.minusSeconds(1));
         }
         nextPing = Deadline.after(BETWEEN_PINGS);
         // Both times count from the start of the ping, which may itself take seconds.
         boolean lastChance = silentTooLong.hasPassed();
-        Deadline ifAnswered = Deadline.after(SILENCE);
+        Deadline ifAnswered = Deadline.after(MAX_SILENCE);
         Optional<String> silent = pingFault(request, through.iterator().next());
         answered = silent.isEmpty();
         if (!answered) {
             return lastChance || (rested && ifAnswered.hasPassed()) ? silent : Optional.empty();
         }
         silentTooLong = ifAnswered;
-        return nextTraefikLook.hasPassed() ? traefikFault(request, false) : Optional.empty();
+        return nextTraefikProbe.hasPassed() ? traefikFault(request, false) : Optional.empty();
     }
 
     private boolean isDue(NodeEntryPoint entryPoint) {
@@ -136,17 +136,18 @@ public final class HaproxyHopProber {
         long since = Optional.ofNullable(retries.get(entryPoint))
                 .map(Retry::failingSince)
                 .orElse(now);
-        Duration pause = Duration.ofNanos(Math.clamp((now - since) / 10, QUICKLY.toNanos(), SLOWLY.toNanos()));
-        Duration turn = budgets.of(entryPoint.node()).spend(TraefikProbeRateLimiter.Cost.HANDSHAKE);
-        Duration ownTurn = budgets.own().spend(TraefikProbeRateLimiter.Cost.LIGHT);
-        retries.put(entryPoint, new Retry(since, Deadline.after(Collections.max(List.of(pause, turn, ownTurn)))));
+        Duration pause =
+                Duration.ofNanos(Math.clamp((now - since) / 10, MIN_RETRY_PAUSE.toNanos(), MAX_RETRY_PAUSE.toNanos()));
+        Duration peerDelay = rateLimiters.of(entryPoint.node()).spend(TraefikProbeRateLimiter.Cost.HANDSHAKE);
+        Duration ownDelay = rateLimiters.own().spend(TraefikProbeRateLimiter.Cost.LIGHT);
+        retries.put(entryPoint, new Retry(since, Deadline.after(Collections.max(List.of(pause, peerDelay, ownDelay)))));
         if (faults.containsKey(entryPoint) || now - since > SETTLING.toNanos()) {
             faults.put(entryPoint, why);
         }
     }
 
     private void passed(NodeEntryPoint entryPoint) {
-        silentTooLong = Deadline.after(SILENCE);
+        silentTooLong = Deadline.after(MAX_SILENCE);
         answered = true;
         through.add(entryPoint);
         faults.remove(entryPoint);
@@ -182,14 +183,14 @@ public final class HaproxyHopProber {
      * @param strict true if a Traefik that does not answer is a fault too
      */
     private Optional<String> traefikFault(Request request, boolean strict) {
-        nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
-        ProxyResponseProbe.Reply reply = TraefikToHaproxyProbe.greetListener(request.ownEdges());
+        nextTraefikProbe = Deadline.after(BETWEEN_TRAEFIK_PROBES);
+        ProxyResponseProbe.Reply reply = TraefikToHaproxyProbe.probeListener(request.ownEdges());
         if (reply == ProxyResponseProbe.Reply.HTTP || (reply == ProxyResponseProbe.Reply.NONE && !strict)) {
             return Optional.empty();
         }
         return Optional.of(
                 reply == ProxyResponseProbe.Reply.NONE
-                        ? "this node's Traefik " + (budgets.own().isBehind() ? "is too slow to" : "does not")
+                        ? "this node's Traefik " + (rateLimiters.own().isBehind() ? "is too slow to" : "does not")
                                 + " answer at " + request.ownEdges().getFirst()
                         : "this node's Traefik does not reach HAProxy at " + request.listener()
                                 + "; for a Traefik in a bridge"
@@ -209,7 +210,7 @@ public final class HaproxyHopProber {
                         .anyMatch(host -> ProxyResponseProbe.status(
                                         request.listener(), request(request, entryPoint, "proof/" + host))
                                 == NO_CONTENT);
-        if (!answers && budgets.of(entryPoint.node()).isBehind()) {
+        if (!answers && rateLimiters.of(entryPoint.node()).isBehind()) {
             return Optional.of(
                     "Traefik on " + entryPoint.node() + " is too slow to answer HAProxy for " + hosts.getFirst());
         }

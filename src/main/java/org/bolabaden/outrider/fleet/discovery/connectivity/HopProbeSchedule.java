@@ -21,9 +21,9 @@ record HopProbeSchedule(Optional<HopProbeResult> result, int doubts, int misses)
     private static final int CLEAR_DOUBTS = 2;
     private static final int UNCLEAR_DOUBTS = 10;
     private static final int QUICK_TRIES = 12;
-    private static final Backoff WHILE_LACKING = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30));
+    private static final Backoff WHILE_FAILING = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30));
     private static final Duration DOUBTING = Duration.ofMillis(500);
-    private static final Duration WHILE_WELL = Duration.ofSeconds(10);
+    private static final Duration WHILE_PASSING = Duration.ofSeconds(10);
     private static final Duration WHILE_LOGGED = Duration.ofMinutes(5);
 
     static HopProbeSchedule of(Optional<HopProbeResult> result) {
@@ -46,8 +46,8 @@ record HopProbeSchedule(Optional<HopProbeResult> result, int doubts, int misses)
         if (doubted) {
             return new HopProbeSchedule(result, doubts + 1, misses);
         }
-        boolean well = seen.atEntryPoint() && seen.asNode() && (seen.carries() || !wantsProxy);
-        return new HopProbeSchedule(found, 0, well ? 0 : misses + 1);
+        boolean passing = seen.atEntryPoint() && seen.asNode() && (seen.carries() || !wantsProxy);
+        return new HopProbeSchedule(found, 0, passing ? 0 : misses + 1);
     }
 
     /**
@@ -61,8 +61,8 @@ record HopProbeSchedule(Optional<HopProbeResult> result, int doubts, int misses)
             return DOUBTING;
         }
         if (misses == 0) {
-            return quiet ? WHILE_WELL : WHILE_LOGGED;
+            return quiet ? WHILE_PASSING : WHILE_LOGGED;
         }
-        return WHILE_LACKING.after(misses - QUICK_TRIES + 1);
+        return WHILE_FAILING.after(misses - QUICK_TRIES + 1);
     }
 }

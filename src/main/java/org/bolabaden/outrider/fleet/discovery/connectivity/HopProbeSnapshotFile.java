@@ -78,13 +78,13 @@ public record HopProbeSnapshotFile(Path path) {
     }
 
     /** Writes the file atomically, readable only by its owner. */
-    public void write(HopProbeSnapshot known) throws IOException {
+    public void write(HopProbeSnapshot snapshot) throws IOException {
         Map<String, List<String>> resolved = new TreeMap<>();
-        known.resolved()
+        snapshot.resolved()
                 .forEach((name, all) ->
                         resolved.put(name, all.stream().map(HostResolver::text).toList()));
         List<TestedHop> hops = new ArrayList<>();
-        known.results()
+        snapshot.results()
                 .forEach((entryPoint, result) -> hops.add(new TestedHop(
                         entryPoint.node().value(),
                         entryPoint.scheme().word(),
@@ -93,7 +93,7 @@ public record HopProbeSnapshotFile(Path path) {
                         result.atEntryPoint(),
                         result.asNode(),
                         result.carries(),
-                        known.through().contains(entryPoint))));
-        FILE.write(path, new Stored(known.key(), known.listener(), resolved, hops));
+                        snapshot.through().contains(entryPoint))));
+        FILE.write(path, new Stored(snapshot.key(), snapshot.listener(), resolved, hops));
     }
 }

@@ -32,7 +32,7 @@ public final class NodeNameResolver {
     public Map<String, List<InetAddress>> resolve(Set<String> names) {
         known.keySet().retainAll(names);
         due.keySet().retainAll(names);
-        names.stream().filter(this::isDue).forEach(this::ask);
+        names.stream().filter(this::isDue).forEach(this::lookUp);
         return Map.copyOf(known);
     }
 
@@ -41,7 +41,7 @@ public final class NodeNameResolver {
         return next == null || next.hasPassed();
     }
 
-    private void ask(String name) {
+    private void lookUp(String name) {
         try {
             // The addresses are sorted, IPv4 first, so that a name server which rotates its responses changes nothing.
             known.put(

@@ -26,7 +26,7 @@ public final class OwnHopProbe {
                 .findFirst()
                 .map(edge -> "Traefik at " + edge + " does not take the client's address from this node;"
                         + " add this node's address to its proxyProtocol.trustedIPs")
-                .or(() -> TraefikToHaproxyProbe.greetListener(edges) == ProxyResponseProbe.Reply.HTTP
+                .or(() -> TraefikToHaproxyProbe.probeListener(edges) == ProxyResponseProbe.Reply.HTTP
                         ? Optional.empty()
                         : Optional.of("Traefik does not reach HAProxy at " + listener.bind()
                                 + "; set discovery.hop_bind in watcher.yaml to an address that it reaches"));

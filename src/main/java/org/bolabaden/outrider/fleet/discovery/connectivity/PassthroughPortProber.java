@@ -21,19 +21,19 @@ import org.bolabaden.outrider.support.time.Deadline;
  * requires. The test routers of {@link PassthroughRouters} answer there. Blocks, and only one thread may call
  * {@link #run}.
  *
- * <p>If a copy could take over from a node, the {@link TraefikReachabilityMonitor} sends a hello probe to that node every second. A
- * hello probe that disagrees with the last test has the entry point tried at once, since the hello probe may have had a
- * shorter timeout.
+ * <p>If a copy could take over from a node, the {@link TraefikReachabilityMonitor} sends a hello probe to that node
+ * every second. A hello probe that disagrees with the last test has the entry point tried at once, since the hello
+ * probe may have had a shorter timeout.
  */
 public final class PassthroughPortProber {
 
     private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
-    private static final TlsHelloProbe GREETING = new TlsHelloProbe(
+    private static final TlsHelloProbe HELLO_PROBE = new TlsHelloProbe(
             Optional.empty(), ProxyResponseProbe.CONNECT_TIMEOUT, ProxyResponseProbe.RESPONSE_TIMEOUT);
 
     private final TraefikReachabilityMonitor reachability;
     private final Runnable wake;
-    private final TraefikReachabilityListener follower = this::greeted;
+    private final TraefikReachabilityListener listener = this::onHelloResult;
     private final Map<Port, Tried> tried = new HashMap<>();
     private final Set<Endpoint> disputed = ConcurrentHashMap.newKeySet();
     private volatile Set<Port> silent = Set.of();
@@ -93,18 +93,18 @@ public final class PassthroughPortProber {
             Tried last = tried.getOrDefault(port, first(Optional.empty()));
             tried.put(port, next(port, last, request, toRetry.contains(port.address())));
             if (request.watched()) {
-                watched.put(port.address(), GREETING);
+                watched.put(port.address(), HELLO_PROBE);
             }
         });
         silent = those(Tried::silent);
-        reachability.greet(follower, watched);
+        reachability.sendHellosTo(listener, watched);
         return new Results(
                 those(one ->
                         one.schedule().result().filter(HopProbeResult::carries).isPresent()),
                 silent);
     }
 
-    private Duration greeted(Endpoint edge, TraefikReachability state) {
+    private Duration onHelloResult(Endpoint edge, TraefikReachability state) {
         boolean thoughtSilent = silent.stream().anyMatch(port -> port.address().equals(edge));
         if (state.failures().passes() == thoughtSilent) {
             disputed.add(edge);
@@ -143,11 +143,11 @@ public final class PassthroughPortProber {
         if (!due && !(answers && last.silent())) {
             return new Tried(last.settings(), last.schedule(), !answers, last.due());
         }
-        TraefikProbeRateLimiter rateLimiter = reachability.budgets().ofHost(address);
+        TraefikProbeRateLimiter rateLimiter = reachability.rateLimiters().ofHost(address);
         HopProbeSchedule schedule = last.schedule()
                 .after(
                         answers
-                                ? new ProxyHopProbe(address, rateLimiter).ofPassedPort(port.number())
+                                ? new ProxyHopProbe(address, rateLimiter).ofPassthroughPort(port.number())
                                 : Optional.empty(),
                         true);
         Duration pause = Collections.max(

@@ -87,17 +87,18 @@ public final class PeerEntryPointProber {
             return new Watched(
                     same.request(), same.schedule(), down && same.schedule().misses() > 0, same.due());
         }
-        Duration turn = reachability.budgets().ofHost(request.address()).spend(TraefikProbeRateLimiter.Cost.LIGHT);
-        Duration pause = Collections.max(List.of(schedule.pause(request.quiet()), turn));
+        Duration delay =
+                reachability.rateLimiters().ofHost(request.address()).spend(TraefikProbeRateLimiter.Cost.LIGHT);
+        Duration pause = Collections.max(List.of(schedule.pause(request.quiet()), delay));
         return new Watched(Optional.of(request), schedule, down, Deadline.after(pause));
     }
 
-    private HopProbeSchedule tested(HopProbeSchedule known, Request request, boolean down) {
+    private HopProbeSchedule tested(HopProbeSchedule schedule, Request request, boolean down) {
         if (request.settings().isEmpty()) {
             return HopProbeSchedule.of(Optional.of(HopProbeResult.assumed(request.address())));
         }
-        ProxyHopProbe test =
-                new ProxyHopProbe(request.address(), reachability.budgets().ofHost(request.address()));
-        return known.after(down ? Optional.empty() : test.ofEntryPoint(request.wantsProxy()), request.wantsProxy());
+        ProxyHopProbe probe =
+                new ProxyHopProbe(request.address(), reachability.rateLimiters().ofHost(request.address()));
+        return schedule.after(down ? Optional.empty() : probe.ofEntryPoint(request.wantsProxy()), request.wantsProxy());
     }
 }

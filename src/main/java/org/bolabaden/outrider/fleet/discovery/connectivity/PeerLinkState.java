@@ -39,7 +39,7 @@ record PeerLinkState(int misses, Duration contradicted, int passes, Optional<Nod
      *
      * @param relays the nodes that this node reaches and that reach the edge, the best first
      */
-    PeerLinkState after(ConnectOutcome outcome, List<NodeName> relays, PeerLinkProbeInterval pace) {
+    PeerLinkState after(ConnectOutcome outcome, List<NodeName> relays, PeerLinkProbeInterval interval) {
         Optional<NodeName> kept = detour.filter(relays::contains);
         if (outcome == ConnectOutcome.ACCEPTED) {
             int more = Math.min(passes + 1, PASSES_UNTIL_DIRECT);
@@ -50,12 +50,12 @@ record PeerLinkState(int misses, Duration contradicted, int passes, Optional<Nod
             return new PeerLinkState(more, Duration.ZERO, 0, Optional.empty());
         }
         Duration took = outcome == ConnectOutcome.TIMED_OUT ? ConnectOutcome.TIMEOUT : Duration.ZERO;
-        Duration pause = kept.isPresent() ? pace.usual() : pace.afterMisses(more);
+        Duration pause = kept.isPresent() ? interval.usual() : interval.afterMisses(more);
         Duration failing = contradicted.plus(Collections.max(List.of(took, pause)));
-        if (failing.compareTo(pace.untilDetour()) < 0) {
+        if (failing.compareTo(interval.untilDetour()) < 0) {
             return new PeerLinkState(more, failing, 0, kept);
         }
-        return new PeerLinkState(more, pace.untilDetour(), 0, Optional.of(kept.orElse(relays.getFirst())));
+        return new PeerLinkState(more, interval.untilDetour(), 0, Optional.of(kept.orElse(relays.getFirst())));
     }
 
     boolean isUnreached() {
@@ -63,10 +63,10 @@ record PeerLinkState(int misses, Duration contradicted, int passes, Optional<Nod
     }
 
     /** Returns the time from the start of the last attempt to the start of the next. */
-    Duration pause(PeerLinkProbeInterval pace) {
+    Duration pause(PeerLinkProbeInterval interval) {
         if (detour.isPresent()) {
-            return passes > 0 ? pace.quick() : pace.usual();
+            return passes > 0 ? interval.quick() : interval.usual();
         }
-        return misses == 1 || contradicted.isPositive() ? pace.afterMisses(misses) : pace.usual();
+        return misses == 1 || contradicted.isPositive() ? interval.afterMisses(misses) : interval.usual();
     }
 }

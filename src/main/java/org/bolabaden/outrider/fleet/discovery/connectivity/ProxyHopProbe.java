@@ -42,28 +42,28 @@ final class ProxyHopProbe {
      * Tests an entry point that has the {@link PassthroughRouters}, after it has {@linkplain #answers answered}. Empty
      * if it then stops answering.
      */
-    Optional<HopProbeResult> ofPassedPort(int port) {
+    Optional<HopProbeResult> ofPassthroughPort(int port) {
         boolean atEntryPoint = confirms(PassthroughRouters.entryPointTest(port));
         return ifStillAnswering(
                 new HopProbeResult(address, atEntryPoint, atEntryPoint, atEntryPoint && trustsHeader()));
     }
 
     static boolean answers(Endpoint address) {
-        ProxyResponseProbe.Reply reply = ProxyResponseProbe.greet(address, HopProbeRouters.SOURCE);
+        ProxyResponseProbe.Reply reply = ProxyResponseProbe.sendHello(address, HopProbeRouters.SOURCE);
         return reply == ProxyResponseProbe.Reply.TLS || reply == ProxyResponseProbe.Reply.HTTP;
     }
 
     private boolean confirms(String serverName) {
-        return is(ProxyResponseProbe.Reply.CLOSED, ProxyResponseProbe.greet(address, serverName));
+        return is(ProxyResponseProbe.Reply.CLOSED, ProxyResponseProbe.sendHello(address, serverName));
     }
 
     private boolean trustsHeader() {
         return is(
                         ProxyResponseProbe.Reply.CLOSED,
-                        ProxyResponseProbe.greetAs(HopProbeRouters.MADE_UP, address, HopProbeRouters.SOURCE))
+                        ProxyResponseProbe.sendHelloAs(HopProbeRouters.MADE_UP, address, HopProbeRouters.SOURCE))
                 && is(
                         ProxyResponseProbe.Reply.TLS,
-                        ProxyResponseProbe.greetAs(OTHER_SOURCE, address, HopProbeRouters.SOURCE));
+                        ProxyResponseProbe.sendHelloAs(OTHER_SOURCE, address, HopProbeRouters.SOURCE));
     }
 
     private boolean is(ProxyResponseProbe.Reply expected, ProxyResponseProbe.Reply reply) {

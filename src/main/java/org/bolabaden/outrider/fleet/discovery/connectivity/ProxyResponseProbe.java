@@ -44,12 +44,12 @@ public final class ProxyResponseProbe {
     private ProxyResponseProbe() {}
 
     /** Sends a TLS ClientHello with that server name. */
-    static Reply greet(Endpoint address, String serverName) {
+    static Reply sendHello(Endpoint address, String serverName) {
         return reply(exchange(address, hello(serverName)));
     }
 
     /** Sends a TLS ClientHello after a PROXY header with that source, an IPv4 address. */
-    static Reply greetAs(String source, Endpoint address, String serverName) {
+    static Reply sendHelloAs(String source, Endpoint address, String serverName) {
         byte[] from = InetAddress.ofLiteral(source).getAddress();
         byte[] hello = hello(serverName);
         // A PROXY header of version 2 begins with the signature, "PROXY", "TCP over IPv4", and the length of the
@@ -101,13 +101,13 @@ public final class ProxyResponseProbe {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), (int) CONNECT_TIMEOUT.toMillis());
             socket.setSoTimeout((int) RESPONSE_TIMEOUT.toMillis());
-            return Optional.of(answer(socket, request));
+            return Optional.of(response(socket, request));
         } catch (IOException unanswered) {
             return Optional.empty();
         }
     }
 
-    private static byte[] answer(Socket socket, byte[] request) throws IOException {
+    private static byte[] response(Socket socket, byte[] request) throws IOException {
         byte[] beginning = {};
         try {
             socket.getOutputStream().write(request);

@@ -31,7 +31,7 @@ public record TlsHelloProbe(Optional<String> serverName, Duration connectTimeout
         byte[] hello = ProxyResponseProbe.hello(serverName.orElse(HopProbeRouters.SOURCE));
         return new HealthCheckDefinition.Tcp(
                 new HealthCheckDefinition.Common(
-                        new HealthCheckDefinition.Schedule(interval, connectTimeout).patient(responseTimeout)),
+                        new HealthCheckDefinition.Schedule(interval, connectTimeout).withMaxWait(responseTimeout)),
                 Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),
                 Optional.empty(),
                 Optional.empty());

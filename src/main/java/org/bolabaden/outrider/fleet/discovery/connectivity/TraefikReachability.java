@@ -21,21 +21,21 @@ public record TraefikReachability(Optional<ConnectOutcome> connection, int misse
         return new TraefikReachability(Optional.of(outcome), more, failures);
     }
 
-    TraefikReachability afterGreeting(ProbeResult result) {
+    TraefikReachability afterHello(ProbeResult result) {
         return new TraefikReachability(connection, misses, failures.after(result));
     }
 
     /** Returns this state without the results of a kind of check that is no longer made, since they would go stale. */
-    TraefikReachability keeping(boolean connected, boolean greeted) {
+    TraefikReachability keeping(boolean connected, boolean probed) {
         return new TraefikReachability(
                 connected ? connection : Optional.empty(),
                 connected ? misses : 0,
-                greeted ? failures : ConsecutiveProbeFailures.NONE);
+                probed ? failures : ConsecutiveProbeFailures.NONE);
     }
 
     /**
-     * Returns true if the edge is known to take no connection. Failed hello probes do not show that, because their timeout
-     * is the user's and may be shorter than a round trip.
+     * Returns true if the edge is known to take no connection. Failed hello probes do not show that, because their
+     * timeout is the user's and may be shorter than a round trip.
      */
     boolean isDown() {
         return misses >= MISSES_UNTIL_DOWN && !failures.passes();

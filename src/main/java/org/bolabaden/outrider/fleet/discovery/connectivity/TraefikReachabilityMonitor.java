@@ -36,35 +36,36 @@ import org.bolabaden.outrider.support.time.Deadline;
  * checks of containers and the choice among passthrough copies rest on it. A hello probe that passes stands in for the
  * connection that is due with it. One that fails does not, because its timeout is the user's.
  *
- * <p>The hello probes also feed the edges' {@linkplain #budgets rate limiters}. They never wait for one, because they cost no
- * signature and find the dead nodes.
+ * <p>The hello probes also feed the edges' {@linkplain #rateLimiters rate limiters}. They never wait for one, because
+ * they cost no signature and find the dead nodes.
  */
 public final class TraefikReachabilityMonitor {
     private static final ServiceName CONNECTIONS = new ServiceName("connection.outrider.invalid");
-    private static final ServiceName GREETINGS = new ServiceName("greeting.outrider.invalid");
-    private static final ServiceName PATIENT_GREETINGS = new ServiceName("patient-greeting.outrider.invalid");
+    private static final ServiceName HELLO_PROBES = new ServiceName("greeting.outrider.invalid");
+    private static final ServiceName SLOW_HELLO_PROBES = new ServiceName("patient-greeting.outrider.invalid");
     // An edge that leaves a hello probe unanswered for this long hangs. One that answers sooner is only slow.
     private static final Duration MAX_RESPONSE = Duration.ofSeconds(5);
     // The listeners set the pace. This interval holds only after a check that no listener has seen.
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     // The check has a response timeout because the probe engine asks only for those whether they may be skipped.
     private static final HealthCheckDefinition CONNECTION = new HealthCheckDefinition.Tcp(
-            new HealthCheckDefinition.Schedule(INTERVAL, ConnectOutcome.TIMEOUT).patient(Duration.ZERO));
-    // A connection is due this long after the hello probe of the same batch, which by then has passed unless the edge is
+            new HealthCheckDefinition.Schedule(INTERVAL, ConnectOutcome.TIMEOUT).withMaxWait(Duration.ZERO));
+    // A connection is due this long after the hello probe of the same batch, which by then has passed unless the edge
+    // is
     // far away.
-    private static final Duration AFTER_GREETING = Duration.ofMillis(100);
-    private static final Duration STANDS_IN_FOR = AFTER_GREETING.multipliedBy(2);
+    private static final Duration AFTER_HELLO = Duration.ofMillis(100);
+    private static final Duration STANDS_IN_FOR = AFTER_HELLO.multipliedBy(2);
 
     private final Supplier<ProbeEngine> engine;
-    private final BatchedProbeSchedule beat =
+    private final BatchedProbeSchedule schedule =
             new BatchedProbeSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
     private final Map<TraefikReachabilityListener, Set<Endpoint>> connecting = new LinkedHashMap<>();
-    private final Map<TraefikReachabilityListener, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
+    private final Map<TraefikReachabilityListener, Map<Endpoint, TlsHelloProbe>> probing = new LinkedHashMap<>();
     private final Map<Endpoint, TraefikReachability> states = new HashMap<>();
-    private final Map<Endpoint, Deadline> justGreeted = new HashMap<>();
-    private final TraefikProbeRateLimiters budgets = new TraefikProbeRateLimiters();
+    private final Map<Endpoint, Deadline> justAnswered = new HashMap<>();
+    private final TraefikProbeRateLimiters rateLimiters = new TraefikProbeRateLimiters();
     private final Set<Endpoint> awaited = ConcurrentHashMap.newKeySet();
-    private Map<Endpoint, TlsHelloProbe> greeted = Map.of();
+    private Map<Endpoint, TlsHelloProbe> helloProbes = Map.of();
 
     /**
      * Creates a monitor, which checks nothing before a listener asks for an edge.
@@ -76,26 +77,26 @@ public final class TraefikReachabilityMonitor {
     }
 
     /** Returns the rate limiters to which all other requests to the edges are charged. */
-    public TraefikProbeRateLimiters budgets() {
-        return budgets;
+    public TraefikProbeRateLimiters rateLimiters() {
+        return rateLimiters;
     }
 
     /** Replaces the edges to which the listener needs connections. Those that are new to it are checked at once. */
-    public synchronized void connectTo(TraefikReachabilityListener follower, Set<Endpoint> edges) {
-        Set<Endpoint> before = connecting.getOrDefault(follower, Set.of());
+    public synchronized void connectTo(TraefikReachabilityListener listener, Set<Endpoint> edges) {
+        Set<Endpoint> before = connecting.getOrDefault(listener, Set.of());
         if (!before.equals(edges)) {
             hasten(CONNECTIONS, before, edges);
-            connecting.put(follower, Set.copyOf(edges));
+            connecting.put(listener, Set.copyOf(edges));
             reschedule();
         }
     }
 
     /** Replaces the edges that the listener needs probed with a hello. Those that are new to it are checked at once. */
-    public synchronized void greet(TraefikReachabilityListener follower, Map<Endpoint, TlsHelloProbe> edges) {
-        Map<Endpoint, TlsHelloProbe> before = greeting.getOrDefault(follower, Map.of());
+    public synchronized void sendHellosTo(TraefikReachabilityListener listener, Map<Endpoint, TlsHelloProbe> edges) {
+        Map<Endpoint, TlsHelloProbe> before = probing.getOrDefault(listener, Map.of());
         if (!before.equals(edges)) {
-            hasten(GREETINGS, before.keySet(), edges.keySet());
-            greeting.put(follower, Map.copyOf(edges));
+            hasten(HELLO_PROBES, before.keySet(), edges.keySet());
+            probing.put(listener, Map.copyOf(edges));
             reschedule();
         }
     }
@@ -103,11 +104,12 @@ public final class TraefikReachabilityMonitor {
     private void reschedule() {
         Set<Endpoint> connected = new HashSet<>();
         connecting.values().forEach(connected::addAll);
-        greeted = new HashMap<>();
-        greeting.values().forEach(edges -> edges.forEach((edge, how) -> greeted.merge(edge, how, TlsHelloProbe::with)));
-        states.replaceAll((edge, state) -> state.keeping(connected.contains(edge), greeted.containsKey(edge)));
+        helloProbes = new HashMap<>();
+        probing.values()
+                .forEach(edges -> edges.forEach((edge, probe) -> helloProbes.merge(edge, probe, TlsHelloProbe::with)));
+        states.replaceAll((edge, state) -> state.keeping(connected.contains(edge), helloProbes.containsKey(edge)));
         states.values().removeIf(TraefikReachability.UNKNOWN::equals);
-        justGreeted.keySet().retainAll(greeted.keySet());
+        justAnswered.keySet().retainAll(helloProbes.keySet());
         engine.get()
                 .beside(
                         CONNECTIONS,
@@ -116,10 +118,10 @@ public final class TraefikReachabilityMonitor {
                                 .toList());
         engine.get()
                 .beside(
-                        GREETINGS,
-                        greeted.entrySet().stream()
+                        HELLO_PROBES,
+                        helloProbes.entrySet().stream()
                                 .map(edge -> SyntheticProbeBackendFactory.of(
-                                        GREETINGS,
+                                        HELLO_PROBES,
                                         edge.getKey(),
                                         edge.getValue().check(INTERVAL)))
                                 .toList());
@@ -145,43 +147,46 @@ public final class TraefikReachabilityMonitor {
     }
 
     /** Returns the time until other checks with that period are due, so that they share a wake-up with the edges'. */
-    public Duration onBeat(Duration period, Instant from) {
-        return beat.next(period, from);
+    public Duration untilNextBatch(Duration period, Instant from) {
+        return schedule.next(period, from);
     }
 
     /** Returns true if the probe engine makes this check for this monitor. */
     public static boolean owns(Backend check) {
         ServiceName kind = check.id().service();
-        return kind.equals(CONNECTIONS) || kind.equals(GREETINGS) || kind.equals(PATIENT_GREETINGS);
+        return kind.equals(CONNECTIONS) || kind.equals(HELLO_PROBES) || kind.equals(SLOW_HELLO_PROBES);
     }
 
     /** Skips a due connection if a hello probe has just passed, and returns the time until the next one. */
     public Optional<Duration> skip(Backend check) {
-        if (check.id().service().equals(CONNECTIONS) && wasJustGreeted(check.address())) {
+        if (check.id().service().equals(CONNECTIONS) && hasJustAnswered(check.address())) {
             return Optional.of(connected(check.address(), ConnectOutcome.ACCEPTED, Instant.now()));
         }
         return Optional.empty();
     }
 
-    private synchronized boolean wasJustGreeted(Endpoint edge) {
-        Deadline until = justGreeted.remove(edge);
+    private synchronized boolean hasJustAnswered(Endpoint edge) {
+        Deadline until = justAnswered.remove(edge);
         return until != null && !until.hasPassed();
     }
 
     /** Takes the result of one of this monitor's checks, and returns the time from its start to that of the next. */
     public Duration onResult(Backend check, ProbeResult result) {
         Endpoint edge = check.address();
-        if (check.id().service().equals(GREETINGS)) {
-            budgets.at(edge).ifPresent(rateLimiter -> measure(edge, result, rateLimiter));
-            Duration pause = recordGreeting(edge, result).tell();
-            return result.passed() ? beat.next(pause, result.at()) : pause;
+        if (check.id().service().equals(HELLO_PROBES)) {
+            rateLimiters.at(edge).ifPresent(rateLimiter -> measure(edge, result, rateLimiter));
+            Duration pause = recordHello(edge, result).notifyListeners();
+            return result.passed() ? schedule.next(pause, result.at()) : pause;
         }
         return ConnectOutcome.of(result)
                 .map(outcome -> connected(edge, outcome, result.at()))
                 .orElse(INTERVAL);
     }
 
-    /** Tells the rate limiter of a hello probe. Timeouts count only at an edge that is known to answer hello probes at all. */
+    /**
+     * Tells the rate limiter of a hello probe. Timeouts count only at an edge that is known to answer hello probes at
+     * all.
+     */
     private void measure(Endpoint edge, ProbeResult result, TraefikProbeRateLimiter rateLimiter) {
         ProbeResult.Timings took = result.timings();
         if (took.connect() == 0) {
@@ -196,20 +201,20 @@ public final class TraefikReachabilityMonitor {
             if (state(edge).failures().everPassed()) {
                 rateLimiter.timedOut(waited);
             }
-            greetPatiently(edge, rateLimiter);
+            probeWithMaxTimeout(edge, rateLimiter);
         }
     }
 
     /** Finds out whether an edge that has missed the user's timeout answers later. */
-    private synchronized void greetPatiently(Endpoint edge, TraefikProbeRateLimiter rateLimiter) {
-        TlsHelloProbe usual = greeted.get(edge);
+    private synchronized void probeWithMaxTimeout(Endpoint edge, TraefikProbeRateLimiter rateLimiter) {
+        TlsHelloProbe usual = helloProbes.get(edge);
         if (usual == null || !awaited.add(edge)) {
             return;
         }
-        HealthCheckDefinition patient =
+        HealthCheckDefinition slowCheck =
                 new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), MAX_RESPONSE).check(INTERVAL);
         var _ = engine.get()
-                .probeOnce(SyntheticProbeBackendFactory.of(PATIENT_GREETINGS, edge, patient))
+                .probeOnce(SyntheticProbeBackendFactory.of(SLOW_HELLO_PROBES, edge, slowCheck))
                 .whenComplete((result, _) -> {
                     awaited.remove(edge);
                     if (result != null && result.passed()) {
@@ -219,13 +224,13 @@ public final class TraefikReachabilityMonitor {
     }
 
     private Duration connected(Endpoint edge, ConnectOutcome outcome, Instant began) {
-        Duration pause = recordConnection(edge, outcome).tell();
+        Duration pause = recordConnection(edge, outcome).notifyListeners();
         // Rules that count quick attempts need them evenly apart, so only a resting edge falls into step.
         boolean resting = outcome == ConnectOutcome.ACCEPTED && pause.compareTo(INTERVAL) >= 0;
-        return resting ? beat.later(AFTER_GREETING).next(pause, began) : pause;
+        return resting ? schedule.later(AFTER_HELLO).next(pause, began) : pause;
     }
 
-    private synchronized News recordConnection(Endpoint edge, ConnectOutcome outcome) {
+    private synchronized StateChange recordConnection(Endpoint edge, ConnectOutcome outcome) {
         return store(
                 edge,
                 state(edge).afterConnection(outcome),
@@ -235,33 +240,33 @@ public final class TraefikReachabilityMonitor {
                         .toList());
     }
 
-    private synchronized News recordGreeting(Endpoint edge, ProbeResult result) {
+    private synchronized StateChange recordHello(Endpoint edge, ProbeResult result) {
         if (result.passed()) {
-            justGreeted.put(edge, Deadline.after(STANDS_IN_FOR));
+            justAnswered.put(edge, Deadline.after(STANDS_IN_FOR));
         }
         return store(
                 edge,
-                state(edge).afterGreeting(result),
-                greeting.entrySet().stream()
+                state(edge).afterHello(result),
+                probing.entrySet().stream()
                         .filter(one -> one.getValue().containsKey(edge))
                         .map(Map.Entry::getKey)
                         .toList());
     }
 
-    private News store(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> followers) {
+    private StateChange store(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> listeners) {
         // A check can end just after its last listener has gone.
-        if (!followers.isEmpty()) {
+        if (!listeners.isEmpty()) {
             states.put(edge, state);
         }
-        return new News(edge, state, followers);
+        return new StateChange(edge, state, listeners);
     }
 
     /** A new state and its listeners. They are told outside the monitor's lock, since they call it under their own. */
-    private record News(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> followers) {
+    private record StateChange(Endpoint edge, TraefikReachability state, List<TraefikReachabilityListener> listeners) {
         /** Tells the listeners, and returns the shortest pause that one of them asks for. */
-        Duration tell() {
+        Duration notifyListeners() {
             List<Duration> pauses = new ArrayList<>();
-            followers.forEach(follower -> pauses.add(follower.checked(edge, state)));
+            listeners.forEach(listener -> pauses.add(listener.checked(edge, state)));
             return pauses.isEmpty() ? INTERVAL : Collections.min(pauses);
         }
     }

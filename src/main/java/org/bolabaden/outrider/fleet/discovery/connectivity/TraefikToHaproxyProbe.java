@@ -19,16 +19,16 @@ final class TraefikToHaproxyProbe {
      * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
      * no address, and else CLOSED. Blocks.
      */
-    static ProxyResponseProbe.Reply greetListener(List<Endpoint> edges) {
+    static ProxyResponseProbe.Reply probeListener(List<Endpoint> edges) {
         ProxyResponseProbe.Reply found = ProxyResponseProbe.Reply.NONE;
-        Iterator<Endpoint> places = Stream.concat(
+        Iterator<Endpoint> addresses = Stream.concat(
                         edges.stream(), edges.stream().limit(1).flatMap(TraefikToHaproxyProbe::atEveryAddress))
                 .distinct()
                 .iterator();
-        while (places.hasNext()) {
-            Endpoint place = places.next();
-            if (ProxyResponseProbe.greet(place, HopProbeRouters.SOURCE) == ProxyResponseProbe.Reply.TLS) {
-                ProxyResponseProbe.Reply reply = ProxyResponseProbe.greet(place, HopProbeRouters.LISTENER);
+        while (addresses.hasNext()) {
+            Endpoint address = addresses.next();
+            if (ProxyResponseProbe.sendHello(address, HopProbeRouters.SOURCE) == ProxyResponseProbe.Reply.TLS) {
+                ProxyResponseProbe.Reply reply = ProxyResponseProbe.sendHello(address, HopProbeRouters.LISTENER);
                 if (reply != ProxyResponseProbe.Reply.TLS) {
                     return reply == ProxyResponseProbe.Reply.HTTP ? reply : ProxyResponseProbe.Reply.CLOSED;
                 }

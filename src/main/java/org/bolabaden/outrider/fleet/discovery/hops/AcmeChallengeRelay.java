@@ -47,7 +47,7 @@ public final class AcmeChallengeRelay implements AutoCloseable {
     private static final int LAST_PORT = 65_535;
 
     private final Vertx vertx;
-    private final VertxHttpClient caller;
+    private final VertxHttpClient http;
     private final AtomicInteger openRequests = new AtomicInteger();
     private volatile List<URI> edges = List.of();
     private Optional<HttpServer> server = Optional.empty();
@@ -58,7 +58,7 @@ public final class AcmeChallengeRelay implements AutoCloseable {
      */
     public AcmeChallengeRelay(Vertx vertx) {
         this.vertx = vertx;
-        this.caller = new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE);
+        this.http = new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE);
     }
 
     /**
@@ -112,10 +112,10 @@ public final class AcmeChallengeRelay implements AutoCloseable {
      * Asks all nodes at once for the response to an HTTP-01 challenge, and returns the first valid one, so that a dead
      * node causes no delay.
      */
-    private Future<String> askAll(String host, String token, String answerer) {
+    private Future<String> askAll(String host, String token, String responder) {
         Promise<String> first = Promise.promise();
         Future.join(edges.stream()
-                        .map(edge -> ask(edge, host, token, answerer).andThen(response -> {
+                        .map(edge -> ask(edge, host, token, responder).andThen(response -> {
                             if (response.succeeded() && response.result().matches(token + THUMBPRINT)) {
                                 first.tryComplete(response.result());
                             }
@@ -125,16 +125,17 @@ public final class AcmeChallengeRelay implements AutoCloseable {
         return first.future();
     }
 
-    private Future<String> ask(URI edge, String host, String token, String answerer) {
+    private Future<String> ask(URI edge, String host, String token, String responder) {
         RequestOptions request = VertxHttpClient.request(
                         HttpMethod.GET, edge.resolve(AcmeChallengeRelayRouters.PATH + token))
                 .putHeader("Host", host)
                 .putHeader(HopHeaders.HEADER, HopHeaders.LAST)
-                // This is no node's hop secret, which a challenge does not need: it only makes the other two headers count.
-                .putHeader(HopHeaders.MARK, HopHeaders.MARK_PREFIX + "challenge")
-                .putHeader(AcmeChallengeRelayRouters.HEADER, answerer);
+                // This is no node's hop secret, which a challenge does not need: it only makes the other two headers
+                // count.
+                .putHeader(HopHeaders.SECRET, HopHeaders.SECRET_PREFIX + "challenge")
+                .putHeader(AcmeChallengeRelayRouters.HEADER, responder);
         openRequests.incrementAndGet();
-        return caller.send(request, "", new HttpClientOptions())
+        return http.send(request, "", new HttpClientOptions())
                 .andThen(done -> openRequests.decrementAndGet())
                 .map(response -> response.status() == 200 ? response.body().strip() : "");
     }

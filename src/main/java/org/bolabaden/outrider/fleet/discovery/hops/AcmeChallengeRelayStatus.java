@@ -45,21 +45,21 @@ public sealed interface AcmeChallengeRelayStatus {
     /**
      * Decides from this node's Traefik and the nodes' routes.
      *
-     * @param traefik the settings of this node's Traefik; empty if it was never read
+     * @param remedies the settings of this node's Traefik; empty if it was never read
      */
-    static AcmeChallengeRelayStatus of(NodeSettings settings, Optional<TraefikHopRemedies> traefik, HopChoices hops) {
-        if (traefik.isEmpty() || hops.own().isEmpty()) {
+    static AcmeChallengeRelayStatus of(NodeSettings settings, Optional<TraefikHopRemedies> remedies, HopChoices hops) {
+        if (remedies.isEmpty() || hops.own().isEmpty()) {
             return new Undecided();
         }
-        HopSensitiveSettings edge = traefik.get().edge();
+        HopSensitiveSettings hopSettings = remedies.get().settings();
         NodeRoutes own = hops.own().orElseThrow();
-        if (edge.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
+        if (hopSettings.sharedChallenges().isEmpty() || own.plainEdge().isEmpty()) {
             return new None();
         }
         Endpoint api = settings.api().listen();
         boolean everywhere = HostName.isAddress(api.host())
                 && InetAddress.ofLiteral(api.host()).isAnyLocalAddress();
-        Collection<NodeRoutes> all = hops.offers().values();
+        Collection<NodeRoutes> all = hops.routesByNode().values();
         return new Relayed(
                 api,
                 everywhere ? Endpoint.of(own.edge()).host() : api.host(),
@@ -67,8 +67,8 @@ public sealed interface AcmeChallengeRelayStatus {
                         .flatMap(routes -> routes.plainEdge().stream())
                         .distinct()
                         .toList(),
-                edge.sharedChallenges(),
-                edge.oldRules(),
-                all.stream().allMatch(routes -> routes.mark().isPresent()));
+                hopSettings.sharedChallenges(),
+                hopSettings.oldRules(),
+                all.stream().allMatch(routes -> routes.secret().isPresent()));
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 public record ClientIpRemedies(HopChoices hops) {
 
     /** Returns the remedies for hops for {@code lint}: one line for each fault, with the setting to add. */
-    Stream<String> lines(HopSensitiveSettings edge) {
+    Stream<String> lines(HopSensitiveSettings settings) {
         List<EntryPointScheme> byHeaders = Stream.of(EntryPointScheme.values())
                 .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
                 .toList();
@@ -31,7 +31,7 @@ public record ClientIpRemedies(HopChoices hops) {
                                 .flatMap(this::trustedIps),
                         byHeaders.stream()
                                 .limit(1)
-                                .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
+                                .flatMap(any -> Stream.concat(Stream.of(applications()), limits(settings))),
                         hops.entryPoints().flatMap(this::ownHop),
                         excused()
                                 .map(route -> route
@@ -42,7 +42,7 @@ public record ClientIpRemedies(HopChoices hops) {
     }
 
     /** This node's routes that nodes without the PROXY hop do not serve. */
-    public Stream<LocalOnlyRouter> atHome() {
+    public Stream<LocalOnlyRouter> localOnly() {
         return ownRoutes()
                 .flatMap(route -> route.variants().entrySet().stream()
                         .filter(variant -> !variant.getValue().requirements().excused()
@@ -90,7 +90,7 @@ public record ClientIpRemedies(HopChoices hops) {
                                 .filter(entryPoint -> entryPoint.scheme() == scheme)
                                 .anyMatch(entryPoint -> !hops.settingsOf(entryPoint)
                                         .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN)
-                                        .guards()
+                                        .accessControl()
                                         .containsAll(requirements.repeated())));
     }
 
@@ -117,10 +117,10 @@ public record ClientIpRemedies(HopChoices hops) {
     }
 
     private List<String> withoutHaproxy() {
-        return hops.offers().entrySet().stream()
+        return hops.routesByNode().entrySet().stream()
                 .filter(one -> !one.getKey().equals(hops.self())
                         && one.getValue()
-                                .facts()
+                                .capabilities()
                                 .filter(TraefikCapabilities::carries)
                                 .isEmpty())
                 .map(one -> one.getKey().value())
@@ -167,8 +167,8 @@ public record ClientIpRemedies(HopChoices hops) {
                 + String.join(", ", hops.nodes().ofAll()) + " to that list";
     }
 
-    private static Stream<String> limits(HopSensitiveSettings edge) {
-        return edge.limitsByAddress().stream()
+    private static Stream<String> limits(HopSensitiveSettings settings) {
+        return settings.limitsByAddress().stream()
                 .map(name -> "the rate limit " + name
                         + " counts all clients behind another node as one IP address: forward between nodes with the"
                         + " PROXY protocol, or give the rate limit sourceCriterion.requestHeaderName"

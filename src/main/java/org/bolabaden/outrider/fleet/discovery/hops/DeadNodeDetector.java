@@ -83,15 +83,15 @@ final class DeadNodeDetector implements TraefikReachabilityListener {
             if (!target.address().equals(edge)) {
                 continue;
             }
-            SilentNodeProbeState now =
+            SilentNodeProbeState liveness =
                     node.getValue().liveness().after(state.connection().orElseThrow(), target, clock.instant());
-            node.setValue(new Silent(target, now));
-            if (now.isDead()) {
-                next.putIfAbsent(node.getKey(), now.lastAlive());
-            } else if (now.failures() == 0) {
+            node.setValue(new Silent(target, liveness));
+            if (liveness.isDead()) {
+                next.putIfAbsent(node.getKey(), liveness.lastAlive());
+            } else if (liveness.failures() == 0) {
                 next.remove(node.getKey());
             }
-            pause = Collections.min(List.of(pause, now.pause()));
+            pause = Collections.min(List.of(pause, liveness.pause()));
         }
         publish(next);
         return pause;

@@ -45,10 +45,10 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
         if (router.hopKind() != HopRouterSettings.HopKind.HEADERS) {
             return hops.targetsAmong(Stream.of(own)).stream().findFirst();
         }
-        boolean told = Stream.concat(Stream.of(hops.self()), router.edges().keySet().stream())
-                .allMatch(node -> believesHeaders(new NodeEntryPoint(node, router.scheme())));
+        boolean trusted = Stream.concat(Stream.of(hops.self()), router.edges().keySet().stream())
+                .allMatch(node -> trustsHeaders(new NodeEntryPoint(node, router.scheme())));
         return hops.edge(own)
-                .filter(_ -> told)
+                .filter(_ -> trusted)
                 .flatMap(edge -> hops.address(own)
                         .map(address -> new HopConfig.Target(own.node(), own.scheme(), edge, address)));
     }
@@ -69,7 +69,7 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
     public HopConfig.Listener listener(Endpoint bind, List<EntryPointScheme> schemes) {
         return new HopConfig.Listener(
                 bind,
-                hops.known().key(),
+                hops.probes().key(),
                 Optional.empty(),
                 hops.nodes().ofAll(),
                 List.of(),
@@ -84,11 +84,11 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
                 List.of());
     }
 
-    private boolean believesHeaders(NodeEntryPoint entryPoint) {
+    private boolean trustsHeaders(NodeEntryPoint entryPoint) {
         return trustsNodes(entryPoint)
                 && trustsNodes(hops.entered(entryPoint))
-                && hops.proof(entryPoint)
-                        .filter(proof -> proof.atEntryPoint() && proof.asNode())
+                && hops.probeResult(entryPoint)
+                        .filter(result -> result.atEntryPoint() && result.asNode())
                         .isPresent();
     }
 
@@ -107,7 +107,7 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
     }
 
     private Predicate<NodeRoute> hasCopy() {
-        Set<String> elsewhere = hops.offers().entrySet().stream()
+        Set<String> elsewhere = hops.routesByNode().entrySet().stream()
                 .filter(node -> !node.getKey().equals(hops.self()))
                 .flatMap(node -> node.getValue().routes().stream())
                 .map(NodeRoute::rule)
@@ -121,22 +121,22 @@ public record HaproxyToLocalTraefikHop(HopChoices hops) {
 
     /** The label of one copy counts for all. A node that is alone has no hop. */
     private Predicate<NodeRoute> takesTurns() {
-        Set<ClaimedHost> hosts = hops.offers().values().stream()
+        Set<ClaimedHost> hosts = hops.routesByNode().values().stream()
                 .flatMap(routes -> routes.routes().stream())
                 .filter(route -> route.copyPolicy().standsIn())
                 .map(NodeRoute::host)
                 .collect(Collectors.toSet());
-        return route -> hops.offers().size() > 1 && hosts.contains(route.host());
+        return route -> hops.routesByNode().size() > 1 && hosts.contains(route.host());
     }
 
-    private Stream<NodeEntryPoint> entryPointsOf(Predicate<NodeRoute> desired) {
-        return ownEntryPoints(desired).filter(hops::wantsProxy);
+    private Stream<NodeEntryPoint> entryPointsOf(Predicate<NodeRoute> filter) {
+        return ownEntryPoints(filter).filter(hops::wantsProxy);
     }
 
-    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<NodeRoute> desired) {
+    private Stream<NodeEntryPoint> ownEntryPoints(Predicate<NodeRoute> filter) {
         return hops.own().stream()
                 .flatMap(routes -> routes.routes().stream())
-                .filter(desired)
+                .filter(filter)
                 .flatMap(route -> route.variants().keySet().stream())
                 .distinct()
                 .sorted()

@@ -29,33 +29,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides by which hop this node may reach each other node. Pure.
  *
- * @param offers the routes of each node, without the peers whose edge is refused
+ * @param routesByNode the routes of each node, without the peers whose edge is refused
  */
-public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAddresses nodes, HopProbeSnapshot known) {
+public record HopChoices(
+        NodeName self, Map<NodeName, NodeRoutes> routesByNode, NodeAddresses nodes, HopProbeSnapshot probes) {
     public static HopChoices of(
-            NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> nodeOffers, HopProbeSnapshot known) {
+            NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> nodeRoutes, HopProbeSnapshot probes) {
         NodeName self = registry.nameOf(settings.node());
-        Map<NodeName, NodeRoutes> offers =
-                new TreeMap<>(new PeerTraefikUrlValidator(settings, registry, known.resolved()).accepted(nodeOffers));
-        if (redirects(offers.get(self))) {
-            offers.replaceAll((_, one) -> one.withoutRedirects());
+        Map<NodeName, NodeRoutes> routesByNode =
+                new TreeMap<>(new PeerTraefikUrlValidator(settings, registry, probes.resolved()).accepted(nodeRoutes));
+        if (redirects(routesByNode.get(self))) {
+            routesByNode.replaceAll((_, one) -> one.withoutRedirects());
         }
-        return new HopChoices(self, offers, NodeAddresses.of(settings, registry, known.resolved()), known);
+        return new HopChoices(self, routesByNode, NodeAddresses.of(settings, registry, probes.resolved()), probes);
     }
 
     /** Returns the choices by other results of the hop tests. */
     public HopChoices with(HopProbeSnapshot other) {
-        return new HopChoices(self, offers, nodes, other);
+        return new HopChoices(self, routesByNode, nodes, other);
     }
 
     /** Returns these choices without the routes of named hosts, of which they are independent for any one route. */
     public HopChoices withoutNamedHosts() {
-        Map<NodeName, NodeRoutes> left = new TreeMap<>(offers);
+        Map<NodeName, NodeRoutes> left = new TreeMap<>(routesByNode);
         left.replaceAll((_, routes) -> routes.withoutRoutes()
                 .withRoutes(routes.routes().stream()
                         .filter(route -> route.host().isPattern())
                         .toList()));
-        return new HopChoices(self, left, nodes, known);
+        return new HopChoices(self, left, nodes, probes);
     }
 
     private static boolean redirects(@Nullable NodeRoutes routes) {
@@ -63,28 +64,29 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
     }
 
     public Optional<NodeRoutes> own() {
-        return Optional.ofNullable(offers.get(self));
+        return Optional.ofNullable(routesByNode.get(self));
     }
 
-    public Optional<HopSecret> ownMark() {
-        return own().flatMap(NodeRoutes::mark);
+    public Optional<HopSecret> ownSecret() {
+        return own().flatMap(NodeRoutes::secret);
     }
 
-    public HopSecrets marks() {
-        List<HopSecret> all =
-                offers.values().stream().flatMap(one -> one.mark().stream()).toList();
+    public HopSecrets secrets() {
+        List<HopSecret> all = routesByNode.values().stream()
+                .flatMap(one -> one.secret().stream())
+                .toList();
         Map<NodeName, HopSecret> byNode = new HashMap<>();
-        offers.forEach((node, routes) -> routes.mark().ifPresent(mark -> byNode.put(node, mark)));
+        routesByNode.forEach((node, routes) -> routes.secret().ifPresent(secret -> byNode.put(node, secret)));
         return new HopSecrets(
-                ownMark(), ownMark().isPresent() && all.size() == offers.size() ? all : List.of(), byNode);
+                ownSecret(), ownSecret().isPresent() && all.size() == routesByNode.size() ? all : List.of(), byNode);
     }
 
     /** Whether this node is set up to pass requests on by the PROXY hop. */
     public boolean carries() {
-        return own().flatMap(NodeRoutes::facts)
+        return own().flatMap(NodeRoutes::capabilities)
                         .filter(TraefikCapabilities::carries)
                         .isPresent()
-                && !known.key().isEmpty();
+                && !probes.key().isEmpty();
     }
 
     /** The names of this node's entry points for clients. */
@@ -100,9 +102,9 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
      * requests itself, and no node has a router for them.
      */
     public Stream<NodeEntryPoint> entryPoints() {
-        boolean redirects = redirects(offers.get(self))
-                && offers.keySet().stream().noneMatch(node -> hasRoutes(node, EntryPointScheme.HTTP));
-        return offers.keySet().stream()
+        boolean redirects = redirects(routesByNode.get(self))
+                && routesByNode.keySet().stream().noneMatch(node -> hasRoutes(node, EntryPointScheme.HTTP));
+        return routesByNode.keySet().stream()
                 .filter(node -> !node.equals(self))
                 .flatMap(node -> Stream.of(EntryPointScheme.values()).map(scheme -> new NodeEntryPoint(node, scheme)))
                 .filter(entryPoint ->
@@ -118,14 +120,14 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
     }
 
     private Optional<URI> ownEdge(NodeEntryPoint entryPoint) {
-        return offersOf(entryPoint).edge(entryPoint.scheme());
+        return routesOf(entryPoint).edge(entryPoint.scheme());
     }
 
     /**
      * Returns the node through which this node reaches that one; empty if it has a direct link or knows no other way.
      */
     public Optional<NodeName> detour(NodeName node) {
-        return own().map(nodeOffers -> nodeOffers.links().detours().get(node)).filter(offers::containsKey);
+        return own().map(nodeRoutes -> nodeRoutes.links().detours().get(node)).filter(routesByNode::containsKey);
     }
 
     /**
@@ -141,20 +143,21 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
 
     /** Returns the name of this node's entry point for that scheme; empty text if it has none. */
     String ownEntryPoint(EntryPointScheme scheme) {
-        return own().flatMap(nodeOffers -> nodeOffers.entryPoints().of(scheme)).orElse("");
+        return own().flatMap(nodeRoutes -> nodeRoutes.entryPoints().of(scheme)).orElse("");
     }
 
     public TraefikCapabilities.OfEntryPoint ownSettings(EntryPointScheme scheme) {
-        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme)).orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN);
+        return own().flatMap(nodeRoutes -> nodeRoutes.capabilitiesAt(scheme))
+                .orElse(TraefikCapabilities.OfEntryPoint.UNKNOWN);
     }
 
     Optional<TraefikCapabilities.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
-        return offersOf(entryPoint).factsAt(entryPoint.scheme());
+        return routesOf(entryPoint).capabilitiesAt(entryPoint.scheme());
     }
 
     boolean hasRoutes(NodeName node, EntryPointScheme scheme) {
-        return Stream.ofNullable(offers.get(node))
-                .flatMap(nodeOffers -> nodeOffers.routes().stream())
+        return Stream.ofNullable(routesByNode.get(node))
+                .flatMap(nodeRoutes -> nodeRoutes.routes().stream())
                 .anyMatch(route -> route.variant(scheme).isPresent());
     }
 
@@ -164,15 +167,15 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
      */
     public boolean areTested() {
         return entryPoints()
-                .allMatch(entryPoint -> offersOf(entryPoint)
-                                .facts()
+                .allMatch(entryPoint -> routesOf(entryPoint)
+                                .capabilities()
                                 .filter(TraefikCapabilities::provable)
                                 .isEmpty()
-                        || (proof(entryPoint).isPresent() && takesProxy(entryPoint) == goesByProxy(entryPoint)));
+                        || (probeResult(entryPoint).isPresent() && takesProxy(entryPoint) == goesByProxy(entryPoint)));
     }
 
     public boolean goesByProxy(NodeEntryPoint entryPoint) {
-        return known.through().contains(entryPoint) && takesProxy(entryPoint);
+        return probes.through().contains(entryPoint) && takesProxy(entryPoint);
     }
 
     /** Returns the hop that this node uses to that entry point of another node. */
@@ -196,15 +199,15 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
 
     private boolean isBroken(NodeEntryPoint entryPoint) {
         return takesProxy(entryPoint)
-                ? known.faults().containsKey(entryPoint)
+                ? probes.faults().containsKey(entryPoint)
                 : wantsProxy(entryPoint)
                         && masquerades(entryPoint)
                         && hasRoutes(entryPoint.node(), entryPoint.scheme());
     }
 
     boolean masquerades(NodeEntryPoint entryPoint) {
-        return proof(entryPoint)
-                .filter(proof -> proof.atEntryPoint() && !proof.asNode())
+        return probeResult(entryPoint)
+                .filter(result -> result.atEntryPoint() && !result.asNode())
                 .isPresent();
     }
 
@@ -220,13 +223,13 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
                         entryPoint.node(),
                         entryPoint.scheme(),
                         edge(entryPoint).orElseThrow(),
-                        proof(entryPoint).orElseThrow().address()))
+                        probeResult(entryPoint).orElseThrow().address()))
                 .toList();
     }
 
     boolean takesProxy(NodeEntryPoint entryPoint) {
         return wantsProxy(entryPoint)
-                && proof(entryPoint).filter(HopProbeResult::carries).isPresent();
+                && probeResult(entryPoint).filter(HopProbeResult::carries).isPresent();
     }
 
     /** Whether both nodes are set up for the PROXY hop. */
@@ -236,8 +239,8 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
 
     boolean areSetUpForProxy(NodeEntryPoint entryPoint) {
         return carries()
-                && offersOf(entryPoint)
-                        .factsAt(entryPoint.scheme())
+                && routesOf(entryPoint)
+                        .capabilitiesAt(entryPoint.scheme())
                         .filter(there -> !there.proxyTrusted().isEmpty())
                         .isPresent();
     }
@@ -246,10 +249,10 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
      * Returns the result of the test connections to that entry point; empty if it was not tested at its present
      * address.
      */
-    Optional<HopProbeResult> proof(NodeEntryPoint entryPoint) {
+    Optional<HopProbeResult> probeResult(NodeEntryPoint entryPoint) {
         NodeEntryPoint first = entered(entryPoint);
-        return Optional.ofNullable(known.results().get(first))
-                .filter(proof -> address(first).equals(Optional.of(proof.address())));
+        return Optional.ofNullable(probes.results().get(first))
+                .filter(result -> address(first).equals(Optional.of(result.address())));
     }
 
     Optional<Endpoint> address(NodeEntryPoint entryPoint) {
@@ -257,12 +260,12 @@ public record HopChoices(NodeName self, Map<NodeName, NodeRoutes> offers, NodeAd
     }
 
     Optional<Endpoint> resolved(Endpoint named) {
-        return NodeAddresses.addresses(Stream.of(named.host()), known.resolved()).stream()
+        return NodeAddresses.addresses(Stream.of(named.host()), probes.resolved()).stream()
                 .findFirst()
                 .map(address -> new Endpoint(HostResolver.text(address), named.port()));
     }
 
-    NodeRoutes offersOf(NodeEntryPoint entryPoint) {
-        return Objects.requireNonNull(offers.get(entryPoint.node()));
+    NodeRoutes routesOf(NodeEntryPoint entryPoint) {
+        return Objects.requireNonNull(routesByNode.get(entryPoint.node()));
     }
 }

@@ -22,14 +22,14 @@ record HopProbeTargets(HopChoices choices) {
     /** Describes the other nodes for the {@link BrokenPeerLinkDetector}. */
     Map<NodeName, BrokenPeerLinkDetector.Other> linked() {
         Map<NodeName, BrokenPeerLinkDetector.Other> others = new TreeMap<>();
-        choices.offers()
-                .forEach((node, nodeOffers) -> choices.resolved(Endpoint.of(nodeOffers.edge()))
+        choices.routesByNode()
+                .forEach((node, nodeRoutes) -> choices.resolved(Endpoint.of(nodeRoutes.edge()))
                         .ifPresent(edge -> others.put(
                                 node,
                                 new BrokenPeerLinkDetector.Other(
                                         edge,
-                                        nodeOffers.facts().map(TraefikCapabilities::links),
-                                        choices.known()
+                                        nodeRoutes.capabilities().map(TraefikCapabilities::links),
+                                        choices.probes()
                                                 .through()
                                                 .contains(new NodeEntryPoint(node, EntryPointScheme.HTTPS))))));
         others.remove(choices.self());
@@ -49,15 +49,16 @@ record HopProbeTargets(HopChoices choices) {
                                 entryPoint,
                                 new PeerEntryPointProber.Request(
                                         address,
-                                        choices.offersOf(entryPoint)
-                                                .facts()
+                                        choices.routesOf(entryPoint)
+                                                .capabilities()
                                                 .filter(TraefikCapabilities::provable)
-                                                .map(facts ->
-                                                        facts.entryPoints().get(entryPoint.scheme()))
+                                                .map(capabilities -> capabilities
+                                                        .entryPoints()
+                                                        .get(entryPoint.scheme()))
                                                 .map(Object::toString),
                                         choices.areSetUpForProxy(entryPoint),
-                                        choices.offersOf(entryPoint)
-                                                .facts()
+                                        choices.routesOf(entryPoint)
+                                                .capabilities()
                                                 .filter(TraefikCapabilities::quiet)
                                                 .isPresent()))));
         return requests;
@@ -66,7 +67,7 @@ record HopProbeTargets(HopChoices choices) {
     private boolean isMissing(NodeName node) {
         return choices.detour(node).isPresent()
                 && choices.own()
-                        .filter(nodeOffers -> nodeOffers.links().unreached().contains(node))
+                        .filter(nodeRoutes -> nodeRoutes.links().unreached().contains(node))
                         .isPresent();
     }
 
@@ -83,14 +84,14 @@ record HopProbeTargets(HopChoices choices) {
                                 .isPresent())
                 .forEach(entryPoint -> hosts.put(
                         entryPoint,
-                        choices.offersOf(entryPoint).routes().stream()
+                        choices.routesOf(entryPoint).routes().stream()
                                 .filter(route -> route.gone().isEmpty()
                                         && route.variant(entryPoint.scheme()).isPresent())
                                 // A pattern is the likeliest to lack its certificate, and only the first names are
                                 // tried.
                                 .sorted(Comparator.comparing(
                                         route -> route.host().isPattern()))
-                                .map(NodeRoute::askedName)
+                                .map(NodeRoute::probeHost)
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {
@@ -99,10 +100,10 @@ record HopProbeTargets(HopChoices choices) {
                     .filter(choices::takesProxy)
                     .forEach(own -> hosts.put(own, List.of()));
         }
-        List<Endpoint> ownEdges = choices.own().map(nodeOffers -> Endpoint.of(nodeOffers.edge())).stream()
+        List<Endpoint> ownEdges = choices.own().map(nodeRoutes -> Endpoint.of(nodeRoutes.edge())).stream()
                 .flatMap(edge -> Stream.concat(
                         choices.resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
                 .toList();
-        return new HaproxyHopProber.Request(bind, choices.known().key(), ownEdges, hosts);
+        return new HaproxyHopProber.Request(bind, choices.probes().key(), ownEdges, hosts);
     }
 }

@@ -38,23 +38,23 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
  * thread, because a test may wait for a dead node.
  */
 final class HopProber implements AutoCloseable {
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     // The worker counts as stuck if one round takes longer. Testing a node or resolving a name may take seconds each.
-    private static final Duration MAX_TURN = Duration.ofMinutes(10);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(10);
     private static final int KEY_BYTES = 16;
 
-    private final Supplier<Configuration> files;
-    private final Supplier<Map<NodeName, NodeRoutes>> offers;
+    private final Supplier<Configuration> configured;
+    private final Supplier<Map<NodeName, NodeRoutes>> reportedRoutes;
     private final Runnable changed;
-    private final HopProbeSnapshotFile disk;
+    private final HopProbeSnapshotFile file;
     private final FailureReportingStateWriter stateWriter;
     private final PeriodicWorker worker;
-    private volatile HopProbeSnapshot known;
+    private volatile HopProbeSnapshot snapshot;
 
     // The fields below are used only by the worker's thread.
     private final String key;
-    private final NodeNameResolver names;
-    private final TraefikProbeRateLimiters budgets;
+    private final NodeNameResolver resolver;
+    private final TraefikProbeRateLimiters rateLimiters;
     private final PeerEntryPointProber owners;
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
@@ -67,36 +67,36 @@ final class HopProber implements AutoCloseable {
     /**
      * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
      *
-     * @param offers supplies the last routes of each node, including this one
-     * @param renderedKey the key that the proxies use now, which is kept if none was saved
+     * @param reportedRoutes supplies the last routes of each node, including this one
+     * @param keyInOutput the key that the proxies use now, which is kept if none was saved
      * @param changed is run on the testing thread when the results have changed
      */
     HopProber(
-            Supplier<Configuration> files,
-            Supplier<Map<NodeName, NodeRoutes>> offers,
+            Supplier<Configuration> configured,
+            Supplier<Map<NodeName, NodeRoutes>> reportedRoutes,
             Path stateDirectory,
-            Optional<String> renderedKey,
+            Optional<String> keyInOutput,
             TraefikReachabilityMonitor reachability,
             Runnable changed,
             EventSink events) {
-        this.files = files;
-        this.offers = offers;
+        this.configured = configured;
+        this.reportedRoutes = reportedRoutes;
         this.changed = changed;
-        this.disk = HopProbeSnapshotFile.in(stateDirectory);
+        this.file = HopProbeSnapshotFile.in(stateDirectory);
         this.stateWriter = new FailureReportingStateWriter(
                 events, "after a restart, forwarding to the other nodes would have to be probed" + " again");
-        this.known = disk.read();
-        this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();
-        this.names = new NodeNameResolver(known.resolved());
-        this.owners = new PeerEntryPointProber(known.results(), reachability);
-        this.budgets = reachability.budgets();
-        this.listener = new HaproxyHopProber(known.through(), budgets);
+        this.snapshot = file.read();
+        this.key = snapshot.key().isEmpty() ? keyInOutput.orElseGet(HopProber::newKey) : snapshot.key();
+        this.resolver = new NodeNameResolver(snapshot.resolved());
+        this.owners = new PeerEntryPointProber(snapshot.results(), reachability);
+        this.rateLimiters = reachability.rateLimiters();
+        this.listener = new HaproxyHopProber(snapshot.through(), rateLimiters);
         this.worker = new PeriodicWorker(
                 "discovery-hops",
-                MAX_TURN,
-                PACE,
+                MAX_ITERATION,
+                INTERVAL,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
     }
 
@@ -106,57 +106,57 @@ final class HopProber implements AutoCloseable {
         return HexFormat.of().formatHex(random);
     }
 
-    HopProbeSnapshot known() {
-        return known;
+    HopProbeSnapshot snapshot() {
+        return snapshot;
     }
 
     PeriodicWorker worker() {
         return worker;
     }
 
-    private Duration turn() {
-        Configuration now = files.get();
-        Optional<DiscoverySettings> desired = now.settings().discovery();
-        if (desired.isEmpty()) {
-            return PACE;
+    private Duration iterate() {
+        Configuration config = configured.get();
+        Optional<DiscoverySettings> settings = config.settings().discovery();
+        if (settings.isEmpty()) {
+            return INTERVAL;
         }
-        Map<NodeName, NodeRoutes> offersByNode = offers.get();
-        Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
-                List.of(now, offersByNode),
-                () -> PeerTraefikUrlValidator.names(now.settings(), now.registry(), offersByNode)));
+        Map<NodeName, NodeRoutes> routesByNode = reportedRoutes.get();
+        Map<String, List<InetAddress>> resolved = resolver.resolve(hosts.of(
+                List.of(config, routesByNode),
+                () -> PeerTraefikUrlValidator.names(config.settings(), config.registry(), routesByNode)));
         publish(new HopProbeSnapshot(
-                key, resolved, known.results(), known.listener(), known.through(), known.faults()));
-        Requests asked = requests.of(List.of(now, offersByNode, known), () -> {
+                key, resolved, snapshot.results(), snapshot.listener(), snapshot.through(), snapshot.faults()));
+        Requests current = requests.of(List.of(config, routesByNode, snapshot), () -> {
             HopProbeTargets all =
-                    new HopProbeTargets(HopChoices.of(now.settings(), now.registry(), offersByNode, known));
+                    new HopProbeTargets(HopChoices.of(config.settings(), config.registry(), routesByNode, snapshot));
             return new Requests(all, all.ownerRequests());
         });
-        Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());
-        Endpoint bind = desired.get().hopBind();
-        if (!bind.toString().equals(known.listener())) {
-            listener = new HaproxyHopProber(Set.of(), budgets);
+        Map<NodeEntryPoint, HopProbeResult> results = owners.run(current.ofOwners());
+        Endpoint bind = settings.get().hopBind();
+        if (!bind.toString().equals(snapshot.listener())) {
+            listener = new HaproxyHopProber(Set.of(), rateLimiters);
         }
         listener.run(listenerRequest.of(
-                List.of(asked, bind, results), () -> asked.all().listenerRequest(bind, results)));
+                List.of(current, bind, results), () -> current.all().listenerRequest(bind, results)));
         publish(new HopProbeSnapshot(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
         // An event tells of a HAProxy that has ended, if its socket is known.
         if (owners.allPass()
                 && listener.answers()
-                && (known.through().isEmpty()
-                        || now.settings().haproxy().socket().isPresent())) {
+                && (snapshot.through().isEmpty()
+                        || config.settings().haproxy().socket().isPresent())) {
             worker.mayRest(Collections.min(List.of(owners.pause(), listener.pause())));
         }
-        return Collections.min(List.of(TimerCoalescer.pause(PACE), owners.pause(), listener.pause()));
+        return Collections.min(List.of(TimerCoalescer.pause(INTERVAL), owners.pause(), listener.pause()));
     }
 
     private void publish(HopProbeSnapshot next) {
-        boolean other = !next.equals(known);
-        known = next;
+        boolean other = !next.equals(snapshot);
+        snapshot = next;
         if (other) {
             changed.run();
         }
         if (other || stateWriter.isBehind()) {
-            stateWriter.write(() -> disk.write(next));
+            stateWriter.write(() -> file.write(next));
         }
     }
 

@@ -22,7 +22,7 @@ public record HopUnavailableReasons(HopChoices choices) {
      */
     public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements requirements) {
         if (requirements.exactEntryPoint()
-                && choices.proof(entryPoint)
+                && choices.probeResult(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
                         .isEmpty()) {
             return Optional.of(atOtherEntryPoint(choices.entered(entryPoint)));
@@ -50,7 +50,7 @@ public record HopUnavailableReasons(HopChoices choices) {
         if (requirements.level() == HeaderHopRequirements.Level.ADDRESS) {
             return Optional.of(requirements.cause());
         }
-        if (!here.guards().containsAll(requirements.repeated())) {
+        if (!here.accessControl().containsAll(requirements.repeated())) {
             return Optional.of("the entry point of " + entryPoint.node()
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same middleware");
@@ -62,7 +62,7 @@ public record HopUnavailableReasons(HopChoices choices) {
 
     /** Why the owner would not get the client's address from X-Forwarded-For, or could get a forged one. */
     private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikCapabilities.OfEntryPoint here) {
-        if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
+        if (choices.probeResult(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of(
                     "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
         }
@@ -75,14 +75,14 @@ public record HopUnavailableReasons(HopChoices choices) {
             return Optional.of("its requests are relayed through " + first.node()
                     + ", which does not trust X-Forwarded-For from the nodes");
         }
-        List<String> believed = Stream.concat(
-                        choices.offersOf(entryPoint).factsAt(entryPoint.scheme()).stream()
+        List<String> trusted = Stream.concat(
+                        choices.routesOf(entryPoint).capabilitiesAt(entryPoint.scheme()).stream()
                                 .flatMap(there -> there.trusted().stream()),
                         choices.nodes().ofAll().stream())
                 .toList();
         return here.trusted().stream()
                 .filter(range -> AddressRange.parse(range)
-                        .filter(parsed -> parsed.isWithin(believed))
+                        .filter(parsed -> parsed.isWithin(trusted))
                         .isEmpty())
                 .findFirst()
                 .map(range ->
@@ -90,7 +90,7 @@ public record HopUnavailableReasons(HopChoices choices) {
     }
 
     private String atOtherEntryPoint(NodeEntryPoint entryPoint) {
-        return choices.proof(entryPoint).isEmpty()
+        return choices.probeResult(entryPoint).isEmpty()
                 ? "forwarding to " + entryPoint.node() + " has not passed a probe yet"
                 : choices.edge(entryPoint).orElseThrow() + " does not lead to the entry point " + entryPoint(entryPoint)
                         + " of "
@@ -100,8 +100,8 @@ public record HopUnavailableReasons(HopChoices choices) {
     }
 
     String whyNoProxy(NodeEntryPoint entryPoint) {
-        if (choices.offersOf(entryPoint)
-                .facts()
+        if (choices.routesOf(entryPoint)
+                .capabilities()
                 .filter(TraefikCapabilities::provable)
                 .isEmpty()) {
             return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http under 'templates' in"
@@ -116,12 +116,12 @@ public record HopUnavailableReasons(HopChoices choices) {
                     + " proxyProtocol.insecure nor notAppendXForwardedFor";
         }
         if (choices.takesProxy(entryPoint)) {
-            return choices.known()
+            return choices.probes()
                     .faults()
                     .getOrDefault(entryPoint, "forwarding through HAProxy has not passed a probe yet");
         }
         return choices.wantsProxy(entryPoint)
-                        && choices.proof(entryPoint)
+                        && choices.probeResult(entryPoint)
                                 .filter(HopProbeResult::atEntryPoint)
                                 .isEmpty()
                 ? atOtherEntryPoint(entryPoint)
@@ -144,7 +144,7 @@ public record HopUnavailableReasons(HopChoices choices) {
     }
 
     private String entryPoint(NodeEntryPoint entryPoint) {
-        return choices.offersOf(entryPoint)
+        return choices.routesOf(entryPoint)
                 .entryPoints()
                 .of(entryPoint.scheme())
                 .orElse("");

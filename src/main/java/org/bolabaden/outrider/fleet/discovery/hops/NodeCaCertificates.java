@@ -63,20 +63,20 @@ public final class NodeCaCertificates {
         return settings.discovery()
                 .flatMap(DiscoverySettings::caFile)
                 .flatMap(any -> TraefikCapabilitiesReader.haproxyFile(settings))
-                .map(rendered -> rendered.toAbsolutePath().resolveSibling(COPY));
+                .map(output -> output.toAbsolutePath().resolveSibling(COPY));
     }
 
     /** Returns true if a PROXY hop needs HAProxy's copy. */
-    public static boolean isWanted(NodeSettings settings, HopProbeSnapshot hops) {
+    public static boolean isNeeded(NodeSettings settings, HopProbeSnapshot hops) {
         return copy(settings).isPresent() && hops.results().values().stream().anyMatch(HopProbeResult::carries);
     }
 
     /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */
-    public static Optional<PlannedProxyFiles.Authorities> wantedCopy(
+    public static Optional<PlannedProxyFiles.CaCopy> desiredCopy(
             NodeSettings settings, HopProbeSnapshot hops, String text) {
-        if (text.isEmpty() || !isWanted(settings, hops)) {
+        if (text.isEmpty() || !isNeeded(settings, hops)) {
             return Optional.empty();
         }
-        return copy(settings).map(file -> new PlannedProxyFiles.Authorities(file, text));
+        return copy(settings).map(file -> new PlannedProxyFiles.CaCopy(file, text));
     }
 }

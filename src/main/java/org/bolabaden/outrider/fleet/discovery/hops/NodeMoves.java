@@ -24,18 +24,18 @@ import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
  * Both its names are in HAProxy's file for a while, since Traefik's file names HAProxy's backends and the two files do
  * not change at once.
  *
- * @param reaches each node's last usable address and test results, under the name that the node had then
+ * @param reachabilities each node's last usable address and test results, under the name that the node had then
  * @param held for each node, since when requests have been kept on its old name or address
  * @param left since when a former name gets no requests
- * @param offers the nodes' routes, with the edges that requests really go to
+ * @param routesByNode the nodes' routes, with the edges that requests really go to
  * @param hops the results of the connection tests, including those for old names and addresses that are still in use
  * @param renamed the new name of each node that still gets requests under its former one
  */
 public record NodeMoves(
-        Map<NodeName, PeerTraefikReachability> reaches,
+        Map<NodeName, PeerTraefikReachability> reachabilities,
         Map<NodeName, Instant> held,
         Map<NodeName, Instant> left,
-        Map<NodeName, NodeRoutes> offers,
+        Map<NodeName, NodeRoutes> routesByNode,
         HopProbeSnapshot hops,
         Map<NodeName, NodeName> renamed) {
     public static final NodeMoves NONE =
@@ -55,20 +55,21 @@ public record NodeMoves(
      * Returns the next state, after deciding for each peer whose name or address changed whether requests still go to
      * the old one.
      *
-     * @param said the last routes of each node, including this one
-     * @param proven the results of the connection tests to the nodes' present addresses
+     * @param reported the last routes of each node, including this one
+     * @param probes the results of the connection tests to the nodes' present addresses
      */
     public NodeMoves after(
-            Configuration configured, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
-        Step step = new Step(configured, said, proven, now);
-        reaches.values().forEach(reach -> {
-            if (step.peers.peers().containsKey(reach.node())) {
-                step.ofPeer(reach);
+            Configuration configured, Map<NodeName, NodeRoutes> reported, HopProbeSnapshot probes, Instant now) {
+        Step step = new Step(configured, reported, probes, now);
+        reachabilities.values().forEach(reachability -> {
+            if (step.nodes.peers().containsKey(reachability.node())) {
+                step.ofPeer(reachability);
             } else {
-                step.successor(reach).ifPresent(name -> step.ofRenamed(reach, name));
+                step.successor(reachability).ifPresent(name -> step.ofRenamed(reachability, name));
             }
         });
-        return new NodeMoves(step.nextReaches, step.nextHeld, step.nextLeft, step.words, step.nextHops, step.names);
+        return new NodeMoves(
+                step.nextReachabilities, step.nextHeld, step.nextLeft, step.nextRoutes, step.nextHops, step.names);
     }
 
     /** Returns the dead and the renamed nodes. A renamed node that is dead counts as dead under both its names. */
@@ -80,39 +81,40 @@ public record NodeMoves(
 
     private final class Step {
         private final Map<NodeName, PeerTraefikReachability> present = new TreeMap<>();
-        private final Map<NodeName, PeerTraefikReachability> nextReaches = new TreeMap<>();
+        private final Map<NodeName, PeerTraefikReachability> nextReachabilities = new TreeMap<>();
         private final Map<NodeName, Instant> nextHeld = new HashMap<>();
         private final Map<NodeName, Instant> nextLeft = new HashMap<>();
         private final Map<NodeName, NodeName> names = new HashMap<>();
-        private final Map<NodeName, NodeRoutes> words;
-        private final NodeAddresses peers;
+        private final Map<NodeName, NodeRoutes> nextRoutes;
+        private final NodeAddresses nodes;
         private final Instant now;
         private HopProbeSnapshot nextHops;
 
-        Step(Configuration configured, Map<NodeName, NodeRoutes> said, HopProbeSnapshot proven, Instant now) {
-            HopChoices choices = HopChoices.of(configured.settings(), configured.registry(), said, proven);
-            this.peers = choices.nodes();
-            this.words = new TreeMap<>(said);
-            this.nextHops = proven;
+        Step(Configuration configured, Map<NodeName, NodeRoutes> reported, HopProbeSnapshot probes, Instant now) {
+            HopChoices choices = HopChoices.of(configured.settings(), configured.registry(), reported, probes);
+            this.nodes = choices.nodes();
+            this.nextRoutes = new TreeMap<>(reported);
+            this.nextHops = probes;
             this.now = now;
-            choices.offers()
-                    .forEach((node, nodeOffers) ->
-                            present.put(node, PeerTraefikReachability.of(node, nodeOffers, proven)));
-            present.keySet().retainAll(peers.peers().keySet());
-            nextReaches.putAll(present);
+            choices.routesByNode()
+                    .forEach((node, nodeRoutes) ->
+                            present.put(node, PeerTraefikReachability.of(node, nodeRoutes, probes)));
+            present.keySet().retainAll(nodes.peers().keySet());
+            nextReachabilities.putAll(present);
         }
 
         void ofPeer(PeerTraefikReachability old) {
             NodeName node = old.node();
             Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(node));
             if (fresh.filter(old::leadsToTheSamePlaceAs).isPresent()) {
-                nextReaches.put(node, fresh.get().orProvenAs(old));
-            } else if (words.containsKey(node)
+                nextReachabilities.put(node, fresh.get().orProvenAs(old));
+            } else if (nextRoutes.containsKey(node)
                     && !old.results().isEmpty()
-                    && fresh.filter(reach -> reach.canReplace(old)).isEmpty()
+                    && fresh.filter(reachability -> reachability.canReplace(old))
+                            .isEmpty()
                     && !isOver(held, node, MAX_HOLD)) {
                 nextHeld.put(node, held.getOrDefault(node, now));
-                keep(old, old.carrying(words.getOrDefault(node, old.routes())));
+                keep(old, old.carrying(nextRoutes.getOrDefault(node, old.routes())));
             }
         }
 
@@ -122,8 +124,8 @@ public record NodeMoves(
          */
         Optional<NodeName> successor(PeerTraefikReachability old) {
             Set<NodeName> earlier =
-                    held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : reaches.keySet();
-            return peers.peers().entrySet().stream()
+                    held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : reachabilities.keySet();
+            return nodes.peers().entrySet().stream()
                     .filter(peer ->
                             !earlier.contains(peer.getKey()) && !Collections.disjoint(peer.getValue(), old.addresses()))
                     .map(Map.Entry::getKey)
@@ -138,7 +140,7 @@ public record NodeMoves(
             NodeName former = old.node();
             Optional<PeerTraefikReachability> fresh = Optional.ofNullable(present.get(name));
             boolean done = left.containsKey(former)
-                    || fresh.filter(reach -> reach.canReplace(old) || isOver(held, former, MAX_HOLD))
+                    || fresh.filter(reachability -> reachability.canReplace(old) || isOver(held, former, MAX_HOLD))
                             .isPresent();
             if (!done) {
                 nextHeld.put(former, held.getOrDefault(former, now));
@@ -146,18 +148,18 @@ public record NodeMoves(
                 keep(
                         old,
                         old.carrying(fresh.map(PeerTraefikReachability::routes).orElse(old.routes())));
-                words.computeIfPresent(name, (_, nodeOffers) -> nodeOffers.withoutRoutes());
+                nextRoutes.computeIfPresent(name, (_, nodeRoutes) -> nodeRoutes.withoutRoutes());
             } else if (!isOver(left, former, OVERLAP)) {
                 nextLeft.put(former, left.getOrDefault(former, now));
                 keep(old, old.routes().withoutRoutes());
             }
         }
 
-        private void keep(PeerTraefikReachability old, NodeRoutes nodeOffers) {
-            nextReaches.put(
+        private void keep(PeerTraefikReachability old, NodeRoutes nodeRoutes) {
+            nextReachabilities.put(
                     old.node(),
-                    new PeerTraefikReachability(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
-            words.put(old.node(), nodeOffers);
+                    new PeerTraefikReachability(old.node(), nodeRoutes, old.addresses(), old.results(), old.through()));
+            nextRoutes.put(old.node(), nodeRoutes);
             nextHops = old.in(nextHops);
         }
 

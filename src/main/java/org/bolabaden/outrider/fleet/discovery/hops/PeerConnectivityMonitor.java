@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerConnectivityMonitor implements AutoCloseable {
     private final TraefikReachabilityMonitor reachability;
-    private final HopProber hops;
-    private final BrokenPeerLinkDetector watch;
-    private final DeadNodeDetector dead;
+    private final HopProber prober;
+    private final BrokenPeerLinkDetector linkDetector;
+    private final DeadNodeDetector deadDetector;
     private final EventSink events;
     private final FaultTracker<NodeName> slow = new FaultTracker<>();
 
@@ -43,12 +43,13 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
     /**
      * Starts with what an earlier process knew, and opens no connection yet.
      *
-     * @param offers supplies the last routes of each node, including this one
-     * @param changed is run when {@link #hops}, {@link #links} or {@link #dead} has changed, and must not block
+     * @param routesByNode supplies the last routes of each node, including this one
+     * @param changed is run when {@link #prober}, {@link #links} or {@link #deadDetector} has changed, and must not
+     *     block
      */
     public PeerConnectivityMonitor(
-            Supplier<Configuration> files,
-            Supplier<Map<NodeName, NodeRoutes>> offers,
+            Supplier<Configuration> configured,
+            Supplier<Map<NodeName, NodeRoutes>> routesByNode,
             Path stateDirectory,
             Restored restored,
             TraefikReachabilityMonitor reachability,
@@ -57,27 +58,28 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
             InstantSource clock) {
         this.reachability = reachability;
         this.events = events;
-        this.hops = new HopProber(files, offers, stateDirectory, restored.key(), reachability, changed, events);
-        this.watch = new BrokenPeerLinkDetector(restored.links(), reachability, changed);
-        this.dead = new DeadNodeDetector(restored.dead(), reachability, clock, changed);
+        this.prober =
+                new HopProber(configured, routesByNode, stateDirectory, restored.key(), reachability, changed, events);
+        this.linkDetector = new BrokenPeerLinkDetector(restored.links(), reachability, changed);
+        this.deadDetector = new DeadNodeDetector(restored.dead(), reachability, clock, changed);
     }
 
     /** Returns the monitor whose results feed the links and the dead nodes. */
-    public TraefikReachabilityMonitor edges() {
+    public TraefikReachabilityMonitor reachability() {
         return reachability;
     }
 
     public HopProbeSnapshot hops() {
-        return hops.known();
+        return prober.snapshot();
     }
 
     public NodeLinkReport links() {
-        return watch.links();
+        return linkDetector.links();
     }
 
     /** Returns the dead nodes, each with the time at which it was last known to be alive. */
     public Map<NodeName, Instant> dead() {
-        return dead.all();
+        return deadDetector.all();
     }
 
     /**
@@ -86,10 +88,10 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
      * @param targets the address at which each other node shows that it is alive
      */
     public void follow(HopChoices choices, PeerContact contact, Map<NodeName, NodeLivenessProbeTarget> targets) {
-        dead.follow(contact, targets);
+        deadDetector.follow(contact, targets);
         if (!choices.equals(followed)) {
-            hops.worker().wake();
-            watch.follow(new HopProbeTargets(choices).linked());
+            prober.worker().wake();
+            linkDetector.follow(new HopProbeTargets(choices).linked());
         }
         followed = choices;
         reportSlowEdges();
@@ -97,7 +99,7 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
 
     private void reportSlowEdges() {
         FaultTracker.Changes<NodeName> changes =
-                slow.update(reachability.budgets().slow());
+                slow.update(reachability.rateLimiters().slow());
         changes.begun()
                 .forEach(node -> events.emit(Event.warn("traefik_slow")
                         .backend(node)
@@ -111,12 +113,12 @@ public final class PeerConnectivityMonitor implements AutoCloseable {
 
     /** Returns the thread of the hop tests, which the caller starts. */
     public PeriodicWorker worker() {
-        return hops.worker();
+        return prober.worker();
     }
 
     @Override
     public void close() {
 
-        hops.close();
+        prober.close();
     }
 }

@@ -17,11 +17,11 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * Finds the settings of this node's Traefik that will fail for clients who come through another node, by either hop,
  * and says what to set. Pure.
  *
- * @param edge Traefik's settings
+ * @param settings Traefik's settings
  * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
  * @param hasResolver true if it gets certificates for the names of other nodes
  */
-public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge, boolean hasResolver) {
+public record TraefikHopRemedies(HopSensitiveSettings settings, boolean tlsChallenge, boolean hasResolver) {
     // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
@@ -33,7 +33,7 @@ public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge
         }
         return Stream.of(
                         certificates(),
-                        new ClientIpRemedies(hops).lines(edge),
+                        new ClientIpRemedies(hops).lines(settings),
                         uploads(hops),
                         encodedCharacters(hops),
                         privateNames(hops, rules))
@@ -43,7 +43,7 @@ public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge
 
     private Stream<String> certificates() {
         List<String> lines = new ArrayList<>();
-        edge.ownChallenges()
+        settings.ownChallenges()
                 .forEach(entryPoint -> lines.add("ACME HTTP-01 challenges fail whenever the CA connects to"
                         + " another node:"
                         + " set allowACMEByPass: true on Traefik's entry point " + entryPoint));
@@ -51,17 +51,17 @@ public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge
             lines.add("ACME TLS-ALPN-01 challenges fail whenever the CA connects to another node:"
                     + " give Traefik's resolver a dnsChallenge or an httpChallenge in place of its tlsChallenge");
         }
-        if (!hasResolver && !edge.resolvers().isEmpty()) {
+        if (!hasResolver && !settings.resolvers().isEmpty()) {
             lines.add("this node requests no certificates for the other nodes' host names:"
                     + " set traefik.https_entrypoint and cert_resolver in watcher.yaml, to match your labels: "
-                    + edge.resolvers().getFirst());
+                    + settings.resolvers().getFirst());
         }
         return lines.stream();
     }
 
     private Stream<String> uploads(HopChoices hops) {
-        return edge.readTimeout().stream()
-                .flatMap(own -> hops.offers().entrySet().stream()
+        return settings.readTimeout().stream()
+                .flatMap(own -> hops.routesByNode().entrySet().stream()
                         .filter(one -> !one.getValue().routes().isEmpty()
                                 && one.getValue()
                                         .readTimeout()
@@ -99,11 +99,11 @@ public record TraefikHopRemedies(HopSensitiveSettings edge, boolean tlsChallenge
     }
 
     /**
-     * Warns of private names on every node: the owner may never have needed authentication, and it is the public node that
-     * exposes the name.
+     * Warns of private names on every node: the owner may never have needed authentication, and it is the public node
+     * that exposes the name.
      */
     private static Stream<String> privateNames(HopChoices hops, DiscoveryRules rules) {
-        return hops.offers().values().stream()
+        return hops.routesByNode().values().stream()
                 .flatMap(routes -> routes.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
                 .map(NodeRoute::host)

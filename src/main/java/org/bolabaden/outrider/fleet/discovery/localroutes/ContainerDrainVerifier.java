@@ -32,7 +32,7 @@ public final class ContainerDrainVerifier {
      * Asks Traefik whether the routers that send clients to other nodes rank above the drained containers' labels.
      * Blocks.
      */
-    public void look(TraefikApi api) {
+    public void poll(TraefikApi api) {
         passedOver = own().filter(backend -> passedOver.contains(backend)
                         || running.get()
                                 .service(backend.service())
@@ -47,9 +47,8 @@ public final class ContainerDrainVerifier {
     }
 
     private static boolean isRaised(Service service, TraefikApi api) {
-        OptionalInt above = service.route()
-                .map(route -> route.variants().getFirst().above())
-                .orElse(OptionalInt.empty());
+        OptionalInt above =
+                service.route().map(route -> route.routers().getFirst().above()).orElse(OptionalInt.empty());
         return service.backends().size() > 1
                 && above.isPresent()
                 && Stream.of("", DiscoveredRoute.BESIDE_THE_USERS)

@@ -20,33 +20,33 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
  * One router's setting holds for all routers of its hosts. Pure.
  *
- * @param said the strictest setting of each host that has one
+ * @param policies the strictest setting of each host that has one
  * @param kept why a host is not shared with other nodes
  */
-record CopyLabels(Map<String, CopyPolicy> said, Map<String, String> kept) {
+record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept) {
     static final String KEPT_BY_LABEL =
             "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
 
     static CopyLabels of(TraefikConfig config, DiscoveryRules rules) {
         CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>());
-        boolean anySays = config.http().middlewares().values().stream()
+        boolean anySets = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         RouterChainResolver chains = new RouterChainResolver(config);
         for (Router router : config.http().routers().values()) {
             CopyPolicy labelled = rules.labelled().getOrDefault(router.shortName(), CopyPolicy.UNSAID);
             Set<String> hosts = hosts(router, rules);
-            labels.say(hosts, labelled);
+            labels.put(hosts, labelled);
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
                     .forEach(pattern ->
-                            labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), CopyPolicy.UNSAID)));
+                            labels.put(hosts, rules.labelled().getOrDefault(pattern.text(), CopyPolicy.UNSAID)));
             if (labelled.staysAtHome()) {
                 labels.keep(hosts, KEPT_BY_LABEL);
-            } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
+            } else if (anySets && router.enabled() && router.parentRefs().isEmpty()) {
                 // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
                 // middleware overrules that of its entry point.
-                chains.passages(router, "")
+                chains.chainsOf(router, "")
                         .forEach(chain -> chain.middlewares().stream()
                                 .flatMap(CopyLabels::settingOf)
                                 .reduce((earlier, later) -> later)
@@ -54,7 +54,7 @@ record CopyLabels(Map<String, CopyPolicy> said, Map<String, String> kept) {
             }
         }
         rules.labelled().forEach((host, labelled) -> {
-            labels.say(Set.of(host), labelled);
+            labels.put(Set.of(host), labelled);
             // A name is kept by an entry among the rules' names. For a pattern that would keep all names below it too.
             if (labelled.staysAtHome() && new ClaimedHost(host).isPattern()) {
                 labels.keep(Set.of(host), KEPT_BY_LABEL);
@@ -64,11 +64,11 @@ record CopyLabels(Map<String, CopyPolicy> said, Map<String, String> kept) {
     }
 
     CopyPolicy ofHost(String host) {
-        return said.getOrDefault(host, CopyPolicy.UNSAID);
+        return policies.getOrDefault(host, CopyPolicy.UNSAID);
     }
 
     /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
-    Optional<String> whyAtHome(String host) {
+    Optional<String> whyLocalOnly(String host) {
         return Optional.ofNullable(kept.get(host));
     }
 
@@ -80,13 +80,13 @@ record CopyLabels(Map<String, CopyPolicy> said, Map<String, String> kept) {
         } else if (copies.get().staysAtHome()) {
             keep(hosts, label + ": " + CopyPolicy.THIS_NODE_ONLY.word());
         } else {
-            say(hosts, copies.get());
+            put(hosts, copies.get());
         }
     }
 
-    private void say(Set<String> hosts, CopyPolicy setting) {
+    private void put(Set<String> hosts, CopyPolicy setting) {
         if (setting.isSaid() && !setting.staysAtHome()) {
-            hosts.forEach(host -> said.merge(host, setting, CopyPolicy::stricter));
+            hosts.forEach(host -> policies.merge(host, setting, CopyPolicy::stricter));
         }
     }
 

@@ -80,8 +80,8 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Returns the conditions under which a router's requests may be forwarded without the PROXY protocol. They follow
      * from the entry point, and from each router, middleware and service that the requests can pass.
      */
-    HeaderHopRequirements needs(List<RouterChain> passages) {
-        Stream<HeaderHopRequirements> parts = passages.stream()
+    HeaderHopRequirements requirements(List<RouterChain> chains) {
+        Stream<HeaderHopRequirements> parts = chains.stream()
                 .flatMap(chain -> Stream.of(
                                 Stream.of(unknownKeys(entryPoint, "the entry point")),
                                 chain.routers().stream().map(this::ofRouter),
@@ -90,11 +90,11 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                                         .map(this::ofStep),
                                 chain.services().stream().map(this::ofService))
                         .flatMap(Function.identity()));
-        return parts.reduce(ofLists(passages), HeaderHopRequirements::and);
+        return parts.reduce(ofLists(chains), HeaderHopRequirements::and);
     }
 
     /** Returns the fingerprints of the entry point's middlewares that Outrider does not understand. */
-    List<String> guards(TraefikConfig config) {
+    List<String> accessControl(TraefikConfig config) {
         return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares())
                 .stream()
                 .filter(middleware -> doubt(middleware).isPresent())
@@ -186,11 +186,11 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Judges the address lists of a router. The first node can apply one list in the owner's place, if every request
      * passes that list and it lets the nodes themselves in.
      */
-    private HeaderHopRequirements ofLists(List<RouterChain> passages) {
-        List<List<Middleware>> byPassage =
-                passages.stream().map(this::lists).distinct().toList();
+    private HeaderHopRequirements ofLists(List<RouterChain> chains) {
+        List<List<Middleware>> byChain =
+                chains.stream().map(this::lists).distinct().toList();
         List<Middleware> lists =
-                byPassage.stream().flatMap(List::stream).distinct().toList();
+                byChain.stream().flatMap(List::stream).distinct().toList();
         if (lists.isEmpty()) {
             return HeaderHopRequirements.NONE;
         }
@@ -204,7 +204,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         if (strategies.level() == Level.ADDRESS) {
             return strategies;
         }
-        if (ranges.size() > 1 || byPassage.contains(List.of())) {
+        if (ranges.size() > 1 || byChain.contains(List.of())) {
             return HeaderHopRequirements.of(
                             Level.ADDRESS,
                             name + " is not the same for all requests of the route, so another node cannot apply it",
@@ -247,13 +247,13 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     }
 
     /**
-     * Returns the kind of middleware, such as an auth middleware, that may answer in place of the application when a request
-     * passes one of these middleware chains.
+     * Returns the kind of middleware, such as an auth middleware, that may answer in place of the application when a
+     * request passes one of these middleware chains.
      */
-    static AuthMiddlewarePresence guardOf(List<RouterChain> passages) {
-        return passages.stream()
+    static AuthMiddlewarePresence authOf(List<RouterChain> chains) {
+        return chains.stream()
                 .flatMap(chain -> chain.middlewares().stream())
-                .filter(one -> one.guards() && !isList(one))
+                .filter(one -> one.controlsAccess() && !isList(one))
                 .map(one -> one.type().matches("(basic|digest|forward)auth")
                         ? AuthMiddlewarePresence.LOGIN
                         : AuthMiddlewarePresence.OTHER)

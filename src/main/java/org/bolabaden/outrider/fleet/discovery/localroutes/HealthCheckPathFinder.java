@@ -18,7 +18,7 @@ final class HealthCheckPathFinder {
         return Stream.of(labels.path(router), rule.examplePath(host))
                 .flatMap(Optional::stream)
                 .filter(path -> !labels.isOff(router)
-                        && new HealthCheckRuleMatcher(host, path, _ -> true).answer(rule) == Rule.Answer.YES)
+                        && new HealthCheckRuleMatcher(host, path, _ -> true).match(rule) == Rule.Match.YES)
                 .findFirst();
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  *
  * @param version that of this node's Traefik; empty if it is not known
  */
-record HostPatternSharingRules(LocalOnlyRouterReasons local, Optional<TraefikVersion> version) {
+record HostPatternSharingRules(LocalOnlyRouterReasons reasons, Optional<TraefikVersion> version) {
 
     private static final TraefikVersion WITH_WILDCARDS = new TraefikVersion(3, 7, 0);
     private static final TraefikVersion WITH_DOUBLE_WILDCARDS = new TraefikVersion(3, 8, 0);
@@ -26,7 +26,7 @@ record HostPatternSharingRules(LocalOnlyRouterReasons local, Optional<TraefikVer
     }
 
     /** Returns why a router's pattern could not be shared even with an entry in services.yaml; empty if it could. */
-    Optional<String> obstacle(Router router, ClaimedHost pattern, EntryPoint clients) {
+    Optional<String> obstacle(Router router, ClaimedHost pattern, EntryPoint entryPoint) {
         if (router.rule().filter(HostPatterns::hasDoubleWildcard).isPresent()
                 && version.filter(own -> own.isAtLeast(WITH_DOUBLE_WILDCARDS)).isEmpty()) {
             return Optional.of("Traefik supports ** in Host only from 3.8 on; write it with HostRegexp");
@@ -37,17 +37,17 @@ record HostPatternSharingRules(LocalOnlyRouterReasons local, Optional<TraefikVer
         }
         // Beside a wildcard in Host, the entry point's options hold for the connections. Other nodes write a
         // HostRegexp, which has no say.
-        boolean asAtOtherNodes = router.tlsOptions().equals(clients.tlsOptions())
+        boolean asAtOtherNodes = router.tlsOptions().equals(entryPoint.tlsOptions())
                 && router.rule().filter(HostPatterns::hasWildcard).isEmpty();
         if (router.hasOwnTlsOptions() && !asAtOtherNodes) {
             return Optional.of("other nodes cannot apply TLS options to a host pattern");
         }
-        return local.ofClaimed(pattern.text());
+        return reasons.ofClaimed(pattern.text());
     }
 
     /** Returns the reason for a pattern that services.yaml does not name; empty if it does. */
     Optional<String> lackOfEntry(ClaimedHost pattern) {
-        return local.names().hasEntry(pattern)
+        return reasons.rules().hasEntry(pattern)
                 ? Optional.empty()
                 : Optional.of("other nodes serve a host pattern only if services.yaml names it: "
                         + WildcardHostReport.entry(pattern));
@@ -55,7 +55,7 @@ record HostPatternSharingRules(LocalOnlyRouterReasons local, Optional<TraefikVer
 
     /** Returns the hosts of the routers that Traefik refuses, as far as a shared pattern would get their requests. */
     List<ClaimedHost> disabled(List<Router> routers) {
-        return local.names()
+        return reasons.rules()
                 .belowPatterns(routers.stream()
                         .filter(router -> !router.enabled())
                         .map(router -> Rule.readOrGuess(router.ruleText()))

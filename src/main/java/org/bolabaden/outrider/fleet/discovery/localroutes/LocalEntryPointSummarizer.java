@@ -50,7 +50,7 @@ public record LocalEntryPointSummarizer(TraefikConfig config, List<String> nodes
                 entryPoint.name(),
                 middlewares.stream().map(Middleware::name).toList(),
                 middlewares.stream()
-                        .filter(Middleware::guards)
+                        .filter(Middleware::controlsAccess)
                         .map(Middleware::type)
                         .toList(),
                 fingerprint(middlewares.stream()

@@ -21,14 +21,14 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * Says why a router of this node, or one of its hosts, cannot be shared with other nodes by either kind of hop. Pure.
  *
  * @param self this node; a host that contains its name is not shared
- * @param names the rules of services.yaml for hosts
- * @param copies the labels' {@code X-Outrider-Copies} settings
+ * @param rules the rules of services.yaml for hosts
+ * @param copyLabels the labels' {@code X-Outrider-Copies} settings
  */
-public record LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config, CopyLabels copies) {
+public record LocalOnlyRouterReasons(NodeName self, DiscoveryRules rules, TraefikConfig config, CopyLabels copyLabels) {
     private static final int MAX_ERROR = 300;
 
-    public LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, TraefikConfig config) {
-        this(self, names, config, CopyLabels.of(config, names));
+    public LocalOnlyRouterReasons(NodeName self, DiscoveryRules rules, TraefikConfig config) {
+        this(self, rules, config, CopyLabels.of(config, rules));
     }
 
     /** Returns why the router is not shared, whichever entry point it listens at; empty if it can be shared. */
@@ -106,10 +106,10 @@ public record LocalOnlyRouterReasons(NodeName self, DiscoveryRules names, Traefi
         if (NodeSubdomainMatcher.names(host, self)) {
             return Optional.of(host + " has this node's name in it, so only this node serves it");
         }
-        Optional<String> byCopies = copies.whyAtHome(host);
-        if (byCopies.isEmpty() && !names.takes(host)) {
+        Optional<String> byCopies = copyLabels.whyLocalOnly(host);
+        if (byCopies.isEmpty() && !rules.takes(host)) {
             return Optional.of(
-                    names.isKeptByLabel(host)
+                    rules.isKeptByLabel(host)
                             ? CopyLabels.KEPT_BY_LABEL
                             : "discovery.names in services.yaml excludes " + host + " from sharing between nodes");
         }

@@ -15,22 +15,22 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
  * Applies this node's rules for sharing HTTP routes to the host names whose TLS connections are passed through. Pure.
  */
 public record LocalPassthroughSharingPolicy(
-        LocalOnlyRouterReasons local, HostNameOwnershipRules owners, NodeAddresses nodes, boolean writesRouters)
+        LocalOnlyRouterReasons reasons, HostNameOwnershipRules ownership, NodeAddresses nodes, boolean writesRouters)
         implements PassthroughSharingPolicy {
 
     @Override
     public Optional<String> whyOwn(String host) {
-        return local.ofHost(host).or(() -> owners.whyNot(host, local.self()));
+        return reasons.ofHost(host).or(() -> ownership.whyNot(host, reasons.self()));
     }
 
     @Override
-    public CopyPolicy copies(String host) {
-        return local.copies().ofHost(host);
+    public CopyPolicy copyPolicy(String host) {
+        return reasons.copyLabels().ofHost(host);
     }
 
     @Override
     public boolean needsOwnersTls(Router router) {
-        return local.ofTls(router).isPresent();
+        return reasons.ofTls(router).isPresent();
     }
 
     @Override

@@ -35,24 +35,24 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Sorts the routers of one configuration into those that are shared and those that are not. Used once. */
 final class NodeRouteCollector {
-    private final LocalOnlyRouterReasons local;
-    private final HostPatternSharingRules patterns;
+    private final LocalOnlyRouterReasons reasons;
+    private final HostPatternSharingRules patternRules;
     private final TraefikEntryPointNames names;
     private final List<RouterHopConditions> entryPoints;
     private final Instant now;
-    private final Map<String, NodeRoute> offered = new LinkedHashMap<>();
-    private final List<LocalOnlyRouter> home = new ArrayList<>();
+    private final Map<String, NodeRoute> shared = new LinkedHashMap<>();
+    private final List<LocalOnlyRouter> localOnly = new ArrayList<>();
     private final Set<String> closed = new TreeSet<>();
     private final Set<ClaimedHost> unlisted = new TreeSet<>();
     private final Map<String, RouteContainer> containers = new HashMap<>();
 
     NodeRouteCollector(
-            HostPatternSharingRules patterns,
+            HostPatternSharingRules patternRules,
             TraefikEntryPointNames names,
             List<RouterHopConditions> entryPoints,
             Instant now) {
-        this.local = patterns.local();
-        this.patterns = patterns;
+        this.reasons = patternRules.reasons();
+        this.patternRules = patternRules;
         this.names = names;
         this.entryPoints = entryPoints;
         this.now = now;
@@ -64,11 +64,12 @@ final class NodeRouteCollector {
                 .filter(router -> router.parentRefs().isEmpty())
                 .toList();
         roots.stream()
-                .filter(router -> router.enabled() && local.ofTls(router).isPresent())
+                .filter(router -> router.enabled() && reasons.ofTls(router).isPresent())
                 .forEach(router -> closed.addAll(hosts(router)));
         names.secure()
                 .ifPresent(entryPoint -> config.http().onlyBrokenAt(entryPoint).forEach((host, routers) -> {
-                    if (routers.stream().anyMatch(router -> local.ofTls(router).isPresent())) {
+                    if (routers.stream()
+                            .anyMatch(router -> reasons.ofTls(router).isPresent())) {
                         closed.add(host);
                     }
                 }));
@@ -76,15 +77,16 @@ final class NodeRouteCollector {
                 roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
         forClients.forEach(this::judge);
         judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forClients);
-        List<WildcardRouter> wide =
-                entryPoints.stream().flatMap(RouterHopConditions::wideRouters).toList();
+        List<WildcardRouter> wildcards = entryPoints.stream()
+                .flatMap(RouterHopConditions::wildcardRouters)
+                .toList();
         return new RouterSharingRules.Judged(
-                offered.values().stream().map(this::withRedirect).toList(),
-                home,
+                shared.values().stream().map(this::withRedirect).toList(),
+                localOnly,
                 closed,
                 containers,
-                wide,
-                new WildcardHostReport(List.copyOf(unlisted), patterns.disabled(roots)));
+                wildcards,
+                new WildcardHostReport(List.copyOf(unlisted), patternRules.disabled(roots)));
     }
 
     /**
@@ -105,13 +107,14 @@ final class NodeRouteCollector {
     }
 
     private void judge(Router router) {
-        Optional<String> whole = whyAtHome(router);
+        Optional<String> whole = whyLocalOnly(router);
         if (whole.isPresent()) {
-            Stream<String> wide = HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
+            Stream<String> wildcards =
+                    HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
             keep(
                     router,
                     hosts(router),
-                    Stream.concat(hosts(router).stream(), wide).toList(),
+                    Stream.concat(hosts(router).stream(), wildcards).toList(),
                     whole.get());
             return;
         }
@@ -122,20 +125,20 @@ final class NodeRouteCollector {
                 .toList();
         HostPatterns.apexes(router.rule().orElseThrow(), shared).forEach(hosts::add);
         for (String host : hosts) {
-            whyAtHome(router, host)
+            whyLocalOnly(router, host)
                     .ifPresentOrElse(
                             why -> keep(router, Set.of(host), List.of(host), why),
-                            () -> offer(router, new ClaimedHost(host), entryPoint));
+                            () -> share(router, new ClaimedHost(host), entryPoint));
         }
     }
 
     /** Shares a router's pattern or keeps it, and returns true if it is shared. */
     private boolean judge(Router router, ClaimedHost pattern, RouterHopConditions entryPoint) {
         Optional<String> obstacle =
-                patterns.obstacle(router, pattern, entryPoint.clients()).or(() -> ofRule(router, pattern));
-        Optional<String> why = obstacle.or(() -> patterns.lackOfEntry(pattern));
+                patternRules.obstacle(router, pattern, entryPoint.entryPoint()).or(() -> ofRule(router, pattern));
+        Optional<String> why = obstacle.or(() -> patternRules.lackOfEntry(pattern));
         if (why.isEmpty()) {
-            offer(router, pattern, entryPoint);
+            share(router, pattern, entryPoint);
             return true;
         }
         if (obstacle.isEmpty()) {
@@ -145,13 +148,13 @@ final class NodeRouteCollector {
                         Stream.of(pattern.text()),
                         HostPatterns.apexes(router.rule().orElseThrow(), List.of(pattern)))
                 .toList();
-        home.add(new LocalOnlyRouter(router.shortName(), router.ruleText(), why.get(), hosts, List.of()));
+        localOnly.add(new LocalOnlyRouter(router.shortName(), router.ruleText(), why.get(), hosts, List.of()));
         return false;
     }
 
-    private Optional<String> whyAtHome(Router router) {
+    private Optional<String> whyLocalOnly(Router router) {
         Optional<RouterHopConditions> entryPoint = entryPoint(router);
-        return local.ofRouter(router)
+        return reasons.ofRouter(router)
                 .or(() -> entryPoint.isEmpty() ? Optional.of(elsewhere(router)) : Optional.empty())
                 .or(() -> entryPoint
                         .flatMap(RouterHopConditions::runsOnlyOnce)
@@ -160,8 +163,8 @@ final class NodeRouteCollector {
                                         + " both nodes; attach it to the routers instead of the entry point"));
     }
 
-    private Optional<String> whyAtHome(Router router, String host) {
-        Optional<String> byHost = local.ofHost(host);
+    private Optional<String> whyLocalOnly(Router router, String host) {
+        Optional<String> byHost = reasons.ofHost(host);
         if (byHost.isPresent()) {
             return byHost;
         }
@@ -194,19 +197,19 @@ final class NodeRouteCollector {
     }
 
     private void keep(Router router, Set<String> hosts, List<String> all, String why) {
-        List<NodeRoutes.HomeRouter> routers = entryPoint(router).stream()
+        List<NodeRoutes.UnsharedRouter> routers = entryPoint(router).stream()
                 .flatMap(entryPoint -> hosts.stream()
-                        .map(host -> new NodeRoutes.HomeRouter(
+                        .map(host -> new NodeRoutes.UnsharedRouter(
                                 new ClaimedHost(host),
                                 router.priority(),
-                                local.ofHost(host).isEmpty()
+                                reasons.ofHost(host).isEmpty()
                                         ? restricted(router, new ClaimedHost(host))
                                                 .orElse("")
                                         : "",
                                 Set.of(entryPoint.scheme()),
                                 optionsForPeers(router, host, entryPoint))))
                 .toList();
-        home.add(new LocalOnlyRouter(
+        localOnly.add(new LocalOnlyRouter(
                 router.shortName(), router.ruleText(), why, router.enabled() ? all : List.of(), routers));
     }
 
@@ -214,20 +217,20 @@ final class NodeRouteCollector {
     private String optionsForPeers(Router router, String host, RouterHopConditions entryPoint) {
         String options = entryPoint.tlsOptions(router);
         boolean none = options.equals(TlsOptions.DEFAULT)
-                || local.ofTls(router).isPresent()
-                || local.ofHost(host).isPresent()
+                || reasons.ofTls(router).isPresent()
+                || reasons.ofHost(host).isPresent()
                 || router.rule().filter(Rule::takesUnnamedHosts).isPresent();
         return none ? "" : options;
     }
 
-    private void offer(Router router, ClaimedHost host, RouterHopConditions entryPoint) {
+    private void share(Router router, ClaimedHost host, RouterHopConditions entryPoint) {
         Rule rule = HostPatterns.restricted(router.rule().orElseThrow(), host).orElseThrow();
         String name = HostPatterns.example(rule, host).orElse(host.sample());
         OwnerRouter ownerRouter = entryPoint
-                .variant(router, name, other -> other.equals(router) || isOffered(other, name))
-                .guardedBy(guards(router, host, name, entryPoint));
-        List<RouterChain> passages = entryPoint.passages(router);
-        TraefikService target = passages.getFirst().services().stream()
+                .variant(router, name, other -> other.equals(router) || isShared(other, name))
+                .withAccessControl(accessControl(router, host, name, entryPoint));
+        List<RouterChain> chains = entryPoint.chainsOf(router);
+        TraefikService target = chains.getFirst().services().stream()
                 .findFirst()
                 .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
 
@@ -238,40 +241,39 @@ final class NodeRouteCollector {
                 rule.text(),
                 host,
                 HostPatterns.takesAll(rule, host),
-                HealthCheckPathFinder.of(rule, name, local.names().checks(), router.shortName())
+                HealthCheckPathFinder.of(rule, name, reasons.rules().checks(), router.shortName())
                         .filter(path -> NodeRouteValidator.isPath(path)
                                 && !target.name().equals("noop@internal")),
-                HeaderHopPolicy.guardOf(passages),
-                passages.stream().flatMap(chain -> chain.services().stream()).anyMatch(TraefikService::h2c),
+                HeaderHopPolicy.authOf(chains),
+                chains.stream().flatMap(chain -> chain.services().stream()).anyMatch(TraefikService::h2c),
                 target.sticky(),
                 Map.of(entryPoint.scheme(), ownerRouter),
                 now,
                 Optional.empty(),
-                local.copies().ofHost(host.text()));
-        offered.merge(host + " " + route.rule(), route, NodeRouteCollector::both);
+                reasons.copyLabels().ofHost(host.text()));
+        shared.merge(host + " " + route.rule(), route, NodeRouteCollector::both);
         // The response for a made-up name may be the application's own 502, so a pattern's container is judged by its
         // ports.
-        RouteContainer container =
-                host.isPattern() ? RouteContainer.of(passages).shielded() : RouteContainer.of(passages);
+        RouteContainer container = host.isPattern() ? RouteContainer.of(chains).shielded() : RouteContainer.of(chains);
         containers.put(
-                route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
+                route.key(), reasons.rules().checks().isOff(router.shortName()) ? container.neverProbed() : container);
     }
 
     /** Returns the access control by which the router's container is compared with copies on other nodes. */
-    private List<AccessMiddleware> guards(
+    private List<AccessMiddleware> accessControl(
             Router router, ClaimedHost host, String name, RouterHopConditions entryPoint) {
-        RouterAccessControls own = new RouterAccessControls(entryPoint.passages(router));
+        RouterAccessControls controls = new RouterAccessControls(entryPoint.chainsOf(router));
         boolean bypassed = entryPoint.scheme() == EntryPointScheme.HTTPS
                 && entryPoints.stream()
                         .filter(plain -> plain.scheme() == EntryPointScheme.HTTP)
                         .anyMatch(plain -> plain.naming(host, name)
                                 .filter(other -> other.service().equals(router.service()))
-                                .filter(other -> own.isBypassedBy(new RouterAccessControls(plain.passages(other))))
+                                .filter(other -> controls.isBypassedBy(new RouterAccessControls(plain.chainsOf(other))))
                                 .anyMatch(other -> restricted(other, host).equals(restricted(router, host))));
         return bypassed
-                ? Stream.concat(own.named().stream(), Stream.of(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
+                ? Stream.concat(controls.named().stream(), Stream.of(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
                         .toList()
-                : own.named();
+                : controls.named();
     }
 
     /**
@@ -306,14 +308,14 @@ final class NodeRouteCollector {
         // A route is compared by the access control of its main scheme alone.
         return plain.map(router -> first.with(
                         EntryPointScheme.HTTP,
-                        first.mainScheme() == EntryPointScheme.HTTP ? router : router.guardedBy(List.of())))
+                        first.mainScheme() == EntryPointScheme.HTTP ? router : router.withAccessControl(List.of())))
                 .orElse(first);
     }
 
-    private boolean isOffered(Router router, String host) {
-        return whyAtHome(router).isEmpty()
+    private boolean isShared(Router router, String host) {
+        return whyLocalOnly(router).isEmpty()
                 && hosts(router).contains(host)
-                && whyAtHome(router, host).isEmpty();
+                && whyLocalOnly(router, host).isEmpty();
     }
 
     private Optional<RouterHopConditions> entryPoint(Router router) {

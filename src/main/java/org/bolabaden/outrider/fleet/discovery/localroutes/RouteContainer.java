@@ -52,31 +52,32 @@ public record RouteContainer(
         UNKNOWN
     }
 
-    static RouteContainer of(List<RouterChain> passages) {
-        List<TraefikService> ends = passages.stream()
+    static RouteContainer of(List<RouterChain> chains) {
+        List<TraefikService> services = chains.stream()
                 .filter(chain -> !chain.services().isEmpty())
                 .map(chain -> chain.services().getLast())
                 .toList();
-        List<String> urls = ends.stream()
+        List<String> urls = services.stream()
                 .flatMap(service -> service.healthyServers().stream())
                 .toList();
         List<Endpoint> ports = urls.stream().flatMap(url -> port(url).stream()).toList();
         return new RouteContainer(
-                ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
+                ports.size() == urls.size() ? kind(services) : Kind.UNKNOWN,
                 ports.stream().distinct().sorted().toList(),
-                HeaderHopPolicy.guardOf(passages) != AuthMiddlewarePresence.NONE,
-                passages.stream()
+                HeaderHopPolicy.authOf(chains) != AuthMiddlewarePresence.NONE,
+                chains.stream()
                         .flatMap(chain -> chain.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),
-                ends.stream().findFirst().map(TraefikService::name).orElse(""),
+                services.stream().findFirst().map(TraefikService::name).orElse(""),
                 urls.stream().anyMatch(url -> url.startsWith("https:")),
-                passages.stream()
+                chains.stream()
                         .flatMap(chain -> chain.middlewares().stream())
                         .anyMatch(middleware -> REMEMBER.contains(middleware.type())));
     }
 
-    private static Kind kind(List<TraefikService> ends) {
-        List<String> types = ends.stream().map(TraefikService::type).distinct().toList();
+    private static Kind kind(List<TraefikService> services) {
+        List<String> types =
+                services.stream().map(TraefikService::type).distinct().toList();
         if (types.equals(List.of("internal"))) {
             return Kind.INTERNAL;
         }
@@ -104,7 +105,7 @@ public record RouteContainer(
     }
 
     /** Without a request, the closed port of a container that may sleep says nothing. */
-    RouteContainer neverAsked() {
+    RouteContainer neverProbed() {
         return mayWake ? new RouteContainer(Kind.UNKNOWN, ports, login, true, service, tls, remembers) : this;
     }
 }

@@ -10,41 +10,42 @@ import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 /**
  * The access control in front of a router's container, in the form in which the nodes compare their copies. Pure.
  *
- * @param passages all paths that the router's requests can take
+ * @param chains all paths that the router's requests can take
  */
-record RouterAccessControls(List<RouterChain> passages) {
+record RouterAccessControls(List<RouterChain> chains) {
     /** Returns the access middlewares other than address lists, which the nodes compare by their ranges. */
     List<AccessMiddleware> named() {
-        return guards().filter(one -> !HeaderHopPolicy.isList(one))
+        return accessMiddlewares()
+                .filter(one -> !HeaderHopPolicy.isList(one))
                 .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
                 .toList();
     }
 
     /**
-     * Returns true if that router of plain HTTP lets a client through to the container without a kind of access control that
-     * this one has.
+     * Returns true if that router of plain HTTP lets a client through to the container without a kind of access control
+     * that this one has.
      */
     boolean isBypassedBy(RouterAccessControls plain) {
-        List<String> lacking =
-                new ArrayList<>(guards().map(RouterAccessControls::kind).toList());
-        plain.guards().map(RouterAccessControls::kind).forEach(lacking::remove);
+        List<String> lacking = new ArrayList<>(
+                accessMiddlewares().map(RouterAccessControls::kind).toList());
+        plain.accessMiddlewares().map(RouterAccessControls::kind).forEach(lacking::remove);
         return !lacking.isEmpty() && plain.middlewares().noneMatch(Middleware::redirects);
     }
 
     private Stream<Middleware> middlewares() {
-        return passages.stream().flatMap(chain -> chain.middlewares().stream()).distinct();
+        return chains.stream().flatMap(chain -> chain.middlewares().stream()).distinct();
     }
 
-    private Stream<Middleware> guards() {
-        return middlewares().filter(Middleware::guards);
+    private Stream<Middleware> accessMiddlewares() {
+        return middlewares().filter(Middleware::controlsAccess);
     }
 
-    private static String kind(Middleware guard) {
-        if (HeaderHopPolicy.isList(guard)) {
+    private static String kind(Middleware middleware) {
+        if (HeaderHopPolicy.isList(middleware)) {
             return "ipallowlist";
         }
-        return guard.type().equals("plugin")
-                ? "plugin " + String.join(" ", guard.settings().keys())
-                : guard.type();
+        return middleware.type().equals("plugin")
+                ? "plugin " + String.join(" ", middleware.settings().keys())
+                : middleware.type();
     }
 }

@@ -28,11 +28,14 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 /**
  * Finds the routers of this node that Traefik refuses, and works out what to write instead. Pure.
  *
- * @param clients the entry points for clients
+ * @param entryPoints the entry points for clients
  * @param labelled gives the names of the running containers that have a label with that beginning
  */
 public record RouterErrorRemedies(
-        NodeName self, TraefikConfig traefik, TraefikEntryPointNames clients, Function<String, List<String>> labelled) {
+        NodeName self,
+        TraefikConfig traefik,
+        TraefikEntryPointNames entryPoints,
+        Function<String, List<String>> labelled) {
 
     private static final Pattern NO_ENTRY_POINT = Pattern.compile("entryPoint \"([^\"]*)\" doesn't exist");
     private static final Pattern NO_MIDDLEWARE = Pattern.compile("middleware \"([^\"]*)\" does not exist");
@@ -165,7 +168,9 @@ public record RouterErrorRemedies(
         router.entryPoints().stream().filter(known::contains).forEach(meant::add);
         NO_ENTRY_POINT.matcher(router.errors()).results().forEach(unknown -> {
             boolean plain = NAMES_FOR_PLAIN_HTTP.contains(unknown.group(1).toLowerCase(Locale.ROOT));
-            clients.of(plain ? EntryPointScheme.HTTP : EntryPointScheme.HTTPS).ifPresent(meant::add);
+            entryPoints
+                    .of(plain ? EntryPointScheme.HTTP : EntryPointScheme.HTTPS)
+                    .ifPresent(meant::add);
         });
         String theirs = "This Traefik has the entry points " + String.join(", ", known) + ". ";
         return meant.isEmpty() || router.protocol() == Protocol.TCP

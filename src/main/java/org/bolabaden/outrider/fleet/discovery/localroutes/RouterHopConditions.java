@@ -38,26 +38,26 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  */
 final class RouterHopConditions {
     private final EntryPointScheme scheme;
-    private final EntryPoint clients;
+    private final EntryPoint entryPoint;
     private final TraefikConfig config;
     private final Map<String, Judged> byName = new LinkedHashMap<>();
     private final Map<String, List<Router>> byHost = new HashMap<>();
-    private final List<Router> wide = new ArrayList<>();
+    private final List<Router> wildcards = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<RouterChain> passages, HeaderHopRequirements requirements) {}
+    private record Judged(List<RouterChain> chains, HeaderHopRequirements requirements) {}
 
     RouterHopConditions(
-            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HeaderHopPolicy judge) {
+            EntryPointScheme scheme, TraefikConfig config, RouterChainResolver chains, HeaderHopPolicy policy) {
         this.scheme = scheme;
-        this.clients = judge.entryPoint();
+        this.entryPoint = policy.entryPoint();
         this.config = config;
         List<Router> working =
                 config.http().routers().values().stream().filter(this::works).toList();
         for (Router router : working) {
-            if (isAt(router, clients) && !isRedirected(router)) {
-                List<RouterChain> passages = chains.passages(router, clients.name());
-                byName.put(router.name(), new Judged(passages, judge.needs(passages)));
+            if (isAt(router, entryPoint) && !isRedirected(router)) {
+                List<RouterChain> routerChains = chains.chainsOf(router, entryPoint.name());
+                byName.put(router.name(), new Judged(routerChains, policy.requirements(routerChains)));
             }
             router.rule()
                     .filter(rule -> !rule.takesUnnamedHosts())
@@ -65,7 +65,7 @@ final class RouterHopConditions {
                             rule -> rule.hosts()
                                     .forEach(host -> byHost.computeIfAbsent(host, first -> new ArrayList<>())
                                             .add(router)),
-                            () -> wide.add(router));
+                            () -> wildcards.add(router));
         }
         this.rivals = config.entryPoints().values().stream()
                 .filter(other -> isRival(other, working))
@@ -85,8 +85,8 @@ final class RouterHopConditions {
      */
     boolean isRedirected(Router router) {
         return works(router)
-                && isAt(router, clients)
-                && router.priority() < clients.redirectPriority().orElse(Long.MIN_VALUE);
+                && isAt(router, entryPoint)
+                && router.priority() < entryPoint.redirectPriority().orElse(Long.MIN_VALUE);
     }
 
     /**
@@ -95,12 +95,12 @@ final class RouterHopConditions {
      */
     private boolean isRival(EntryPoint other, List<Router> working) {
         Set<String> here = working.stream()
-                .filter(router -> isAt(router, clients))
+                .filter(router -> isAt(router, entryPoint))
                 .map(Router::shortName)
                 .collect(Collectors.toSet());
         return !other.udp()
-                && !other.name().equals(clients.name())
-                && (other.port() == clients.port()
+                && !other.name().equals(entryPoint.name())
+                && (other.port() == entryPoint.port()
                         || working.stream()
                                 .anyMatch(router -> isAt(router, other) && !here.contains(router.shortName())));
     }
@@ -113,8 +113,8 @@ final class RouterHopConditions {
         return scheme;
     }
 
-    EntryPoint clients() {
-        return clients;
+    EntryPoint entryPoint() {
+        return entryPoint;
     }
 
     boolean has(Router router) {
@@ -125,8 +125,8 @@ final class RouterHopConditions {
      * Returns the chains of routers, middlewares and services that the router's requests can pass. The router must be
      * {@linkplain #has at this entry point}.
      */
-    List<RouterChain> passages(Router router) {
-        return judged(router).passages();
+    List<RouterChain> chainsOf(Router router) {
+        return judged(router).chains();
     }
 
     /**
@@ -139,8 +139,8 @@ final class RouterHopConditions {
     }
 
     /** Returns this entry point's routers whose rules match hosts without naming them, such as catch-alls. */
-    Stream<WildcardRouter> wideRouters() {
-        return wide.stream()
+    Stream<WildcardRouter> wildcardRouters() {
+        return wildcards.stream()
                 .filter(this::has)
                 .sorted(Comparator.comparing(Router::name))
                 .map(router -> new WildcardRouter(router.shortName(), router.rule(), router.priority(), scheme));
@@ -151,7 +151,8 @@ final class RouterHopConditions {
      * owner.
      */
     Optional<Middleware> runsOnlyOnce() {
-        return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), clients.middlewares()).stream()
+        return RouterChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), entryPoint.middlewares())
+                .stream()
                 .filter(one -> one.rewritesPath()
                         || (one.type().endsWith("auth")
                                 && one.settings().at("removeHeader").exists()))
@@ -162,15 +163,15 @@ final class RouterHopConditions {
      * Returns what other nodes must know to forward a router's requests for one host: its priority, its TLS options,
      * and the conditions for the hop by headers. The router must be {@linkplain #has at this entry point}.
      *
-     * @param offered tells whether another router is shared for that host too, so that its address list is enforced
+     * @param shared tells whether another router is shared for that host too, so that its address list is enforced
      *     separately
      */
-    OwnerRouter variant(Router router, String host, Predicate<Router> offered) {
+    OwnerRouter variant(Router router, String host, Predicate<Router> shared) {
         List<Router> taking = mayTake(host).filter(this::has).toList();
         // The forwarding node may parse a path differently from the owner, so a lower router may get the request here.
         // Find the lowest priority that it can fall to: that of a shared router for the whole host.
         int floor = taking.stream()
-                .filter(other -> other.priority() <= router.priority() && offered.test(other))
+                .filter(other -> other.priority() <= router.priority() && shared.test(other))
                 .filter(other -> other.rule()
                         .filter(rule -> rule.reach(host) == RuleHostCoverage.ALL)
                         .isPresent())
@@ -180,10 +181,9 @@ final class RouterHopConditions {
         HeaderHopRequirements requirements = judged(router).requirements();
         int highest = router.priority();
         for (Router other : taking) {
-            boolean counts = offered.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
-            HeaderHopRequirements inherited = counts && !other.equals(router)
-                    ? inherited(other, offered.test(other))
-                    : HeaderHopRequirements.NONE;
+            boolean counts = shared.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
+            HeaderHopRequirements inherited =
+                    counts && !other.equals(router) ? inherited(other, shared.test(other)) : HeaderHopRequirements.NONE;
             requirements = requirements.and(inherited);
             highest = inherited.level() == HeaderHopRequirements.Level.ADDRESS
                     ? Math.max(highest, other.priority())
@@ -200,12 +200,12 @@ final class RouterHopConditions {
      * because that ends as soon as this router has the written options.
      */
     String tlsOptions(Router router) {
-        boolean conflicts = router.name().startsWith(clients.name() + "-conflicted-")
+        boolean conflicts = router.name().startsWith(entryPoint.name() + "-conflicted-")
                 && router.rule().stream()
                         .flatMap(rule -> rule.hosts().stream())
                         .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
                         .filter(other ->
-                                isAt(other, clients) && other.tlsOptions().isPresent())
+                                isAt(other, entryPoint) && other.tlsOptions().isPresent())
                         .anyMatch(other -> !other.tlsOptions().equals(router.tlsOptions()));
         return conflicts ? TlsOptions.DEFAULT : router.tlsOptions().orElse("");
     }
@@ -215,9 +215,9 @@ final class RouterHopConditions {
      * route's requests. If that router has an address list and is not shared, only the owner can apply the list, and
      * must see the client's own address.
      */
-    private HeaderHopRequirements inherited(Router other, boolean offered) {
+    private HeaderHopRequirements inherited(Router other, boolean shared) {
         HeaderHopRequirements requirements = judged(other).requirements();
-        return offered || requirements.allowed().isEmpty()
+        return shared || requirements.allowed().isEmpty()
                 ? requirements
                 : requirements.and(HeaderHopRequirements.of(
                         HeaderHopRequirements.Level.ADDRESS,
@@ -227,8 +227,8 @@ final class RouterHopConditions {
 
     private boolean differsAtRival(String host) {
         return rivals.stream()
-                .anyMatch(rival -> !rival.middlewares().equals(clients.middlewares())
-                        || !namesAt(rival, host).equals(namesAt(clients, host)));
+                .anyMatch(rival -> !rival.middlewares().equals(entryPoint.middlewares())
+                        || !namesAt(rival, host).equals(namesAt(entryPoint, host)));
     }
 
     private Set<String> namesAt(EntryPoint entryPoint, String host) {
@@ -241,7 +241,7 @@ final class RouterHopConditions {
     private Stream<Router> mayTake(String host) {
         return Stream.concat(
                 byHost.getOrDefault(host, List.of()).stream(),
-                wide.stream()
+                wildcards.stream()
                         .filter(router -> router.rule()
                                 .orElseGet(() -> Rule.readOrGuess(router.ruleText()))
                                 .mayTake(host)));

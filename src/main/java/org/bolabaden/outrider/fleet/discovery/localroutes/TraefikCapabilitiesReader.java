@@ -39,17 +39,20 @@ public final class TraefikCapabilitiesReader {
             NodeSettings settings,
             TraefikConfig config,
             Optional<TraefikVersion> version,
-            NodePublicEntryPoints edge,
+            NodePublicEntryPoints publicEntryPoints,
             RouterSharingRules rules,
-            List<WildcardRouter> wide) {
+            List<WildcardRouter> wildcards) {
         Map<EntryPointScheme, EntryPoint> entryPoints = new EnumMap<>(EntryPointScheme.class);
         Stream.of(EntryPointScheme.values())
-                .forEach(scheme ->
-                        edge.entryPoint(scheme, config).ifPresent(entryPoint -> entryPoints.put(scheme, entryPoint)));
-        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> facts = new EnumMap<>(EntryPointScheme.class);
-        entryPoints.forEach((scheme, entryPoint) -> facts.put(
+                .forEach(scheme -> publicEntryPoints
+                        .entryPoint(scheme, config)
+                        .ifPresent(entryPoint -> entryPoints.put(scheme, entryPoint)));
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> byScheme = new EnumMap<>(EntryPointScheme.class);
+        entryPoints.forEach((scheme, entryPoint) -> byScheme.put(
                 scheme,
-                factsOf(entryPoint, new HeaderHopPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
+                settingsOf(
+                        entryPoint,
+                        new HeaderHopPolicy(rules.rules(), rules.nodes(), entryPoint).accessControl(config))));
         boolean provable = HopProbeRouters.canBeWritten(settings.templates());
         return new TraefikCapabilities(
                         provable,
@@ -57,13 +60,13 @@ public final class TraefikCapabilitiesReader {
                         provable
                                 && haproxyFile(settings).isPresent()
                                 && entryPoints.values().stream().allMatch(TraefikCapabilitiesReader::knowsItsClients),
-                        wide,
+                        wildcards,
                         config.tlsOptions().values().stream()
                                 .filter(options ->
                                         LocalOnlyRouterReasons.fault(options).isEmpty())
                                 .map(TlsOptions::name)
                                 .toList(),
-                        facts,
+                        byScheme,
                         NodeLinkReport.WHOLE)
                 .with(new LocalEntryPointSummarizer(config, rules.nodes().ofAll()).summary());
     }
@@ -86,12 +89,12 @@ public final class TraefikCapabilitiesReader {
                 && !entryPoint.proxyProtocol().insecure();
     }
 
-    private static TraefikCapabilities.OfEntryPoint factsOf(EntryPoint entryPoint, List<String> guards) {
+    private static TraefikCapabilities.OfEntryPoint settingsOf(EntryPoint entryPoint, List<String> accessControl) {
         TraefikConfigTree encoded = entryPoint.encodedCharacters();
         return new TraefikCapabilities.OfEntryPoint(
                 ranges(entryPoint.forwardedHeaders()),
                 ranges(entryPoint.proxyProtocol()),
-                guards,
+                accessControl,
                 ENCODED_CHARACTERS.stream()
                         .filter(key -> encoded.exists() && !encoded.at(key).exists())
                         .toList(),

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The path of one passthrough {@code one-at-a-time} name through this node's HAProxy, which can end a connection when the
- * turn passes. Traefik cannot.
+ * The path of one passthrough {@code one-at-a-time} name through this node's HAProxy, which can end a connection when
+ * the turn passes. Traefik cannot.
  *
  * <p>HAProxy reads no server name, since PostgreSQL's clients send theirs only after the server has answered. So it has
  * a loopback address for each name and node.

@@ -25,7 +25,7 @@ record OneAtATimeRelayRouting(
                 || whyDirect(decision).isPresent()) {
             return Optional.empty();
         }
-        return decision.fleet()
+        return decision.peers()
                 .relays()
                 .of(decision.name())
                 .flatMap(OneAtATimeRelay::own)
@@ -38,7 +38,7 @@ record OneAtATimeRelayRouting(
                 .flatMap(
                         route -> route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
                                 ? Optional.of("Traefik routes an mTLS host straight to this node's copy")
-                                : decision.local()
+                                : decision.classifier()
                                         .usingClientAddress(route.name())
                                         .map(
                                                 router -> "the router " + router.shortName()
@@ -46,7 +46,7 @@ record OneAtATimeRelayRouting(
     }
 
     private Stream<OneAtATimeRelay.Link> links() {
-        OneAtATimeRelays relays = decision.fleet().relays();
+        OneAtATimeRelays relays = decision.peers().relays();
         return relays.of(decision.name()).stream()
                 .flatMap(relay -> relay.links().stream())
                 .filter(link -> relays.reached() && listening.contains(link.bind()));

@@ -20,13 +20,13 @@ import org.bolabaden.outrider.support.time.Deadline;
  * thread, because it may wait for dead machines.
  */
 final class PassthroughConnectivityProber {
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofMinutes(1);
     // The worker counts as stuck if one round takes longer. Testing an entry point or a container may take seconds
     // each.
-    private static final Duration MAX_TURN = Duration.ofMinutes(10);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(10);
 
-    private final PassthroughPortProber tester;
+    private final PassthroughPortProber portProber;
     private final LocalContainerTcpChecks containers = new LocalContainerTcpChecks();
     private final Runnable changed;
     private final PeriodicWorker worker;
@@ -50,16 +50,16 @@ final class PassthroughConnectivityProber {
             TraefikReachabilityMonitor reachability,
             Runnable changed,
             EventSink events) {
-        this.tester = new PassthroughPortProber(proven, reachability, () -> worker().wake());
+        this.portProber = new PassthroughPortProber(proven, reachability, () -> worker().wake());
         this.portTests = new PassthroughPortProber.Results(proven, Set.of());
         this.listening = listening;
         this.changed = changed;
         this.worker = new PeriodicWorker(
                 "discovery-passed",
-                MAX_TURN,
-                PACE,
+                MAX_ITERATION,
+                INTERVAL,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
     }
 
@@ -88,22 +88,22 @@ final class PassthroughConnectivityProber {
         return worker;
     }
 
-    private Duration turn() {
+    private Duration iterate() {
         return work.map(this::check).orElse(IDLE);
     }
 
-    private Duration check(Work now) {
-        Set<Endpoint> nextListening = listeningAmong(now.relays());
-        PassthroughPortProber.Results nextPortTests = tester.run(now.requests());
-        Set<Endpoint> nextDown = containers.down(now.containers());
+    private Duration check(Work current) {
+        Set<Endpoint> nextListening = listeningAmong(current.relays());
+        PassthroughPortProber.Results nextPortTests = portProber.run(current.requests());
+        Set<Endpoint> nextDown = containers.down(current.containers());
         if (!nextPortTests.equals(portTests) || !nextDown.equals(down) || !nextListening.equals(listening)) {
             portTests = nextPortTests;
             down = nextDown;
             listening = nextListening;
             changed.run();
         }
-        boolean idle = now.containers().isEmpty() && nextListening.equals(now.relays());
-        return Collections.min(List.of(idle ? IDLE : PACE, tester.pause()));
+        boolean idle = current.containers().isEmpty() && nextListening.equals(current.relays());
+        return Collections.min(List.of(idle ? IDLE : INTERVAL, portProber.pause()));
     }
 
     /** A relay that has answered is seldom asked again: the tests of the PROXY hop notice a HAProxy that has ended. */

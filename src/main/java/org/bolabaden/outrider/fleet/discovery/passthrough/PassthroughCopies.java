@@ -9,13 +9,17 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 /**
  * The copies of a passthrough name that this node is to serve, for the overview and for drains.
  *
- * @param setting how they share the connections
+ * @param copyPolicy how they share the connections
  * @param all this node's copy first, then the others in the order of preference
  * @param outOfTurn why this node's own copy serves although another one has the turn; empty if it does not
  * @param split which nodes have different paths of a host with client certificates; empty if none do
  */
 public record PassthroughCopies(
-        PassthroughName name, CopyPolicy setting, List<Copy> all, Optional<String> outOfTurn, Optional<String> split) {
+        PassthroughName name,
+        CopyPolicy copyPolicy,
+        List<Copy> all,
+        Optional<String> outOfTurn,
+        Optional<String> split) {
 
     /**
      * One node's container for the name.

@@ -20,8 +20,8 @@ record PassthroughDecision(
         PassthroughName name,
         Optional<PassthroughRoute> own,
         List<PassthroughOwner> others,
-        PassthroughRouteClassifier local,
-        PassthroughPeers fleet) {
+        PassthroughRouteClassifier classifier,
+        PassthroughPeers peers) {
     /**
      * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the
      * first claimant. A protected owner that is down or out of reach is not replaced by a container that lets in other
@@ -31,15 +31,15 @@ record PassthroughDecision(
             PassthroughName name,
             Optional<PassthroughRoute> own,
             List<PassthroughOwner> all,
-            PassthroughRouteClassifier local,
-            PassthroughPeers fleet) {
-        Optional<PassthroughRoute> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
+            PassthroughRouteClassifier classifier,
+            PassthroughPeers peers) {
+        Optional<PassthroughRoute> owner = peers.isRefused(peers.self(), name) || own.isEmpty()
                 ? all.stream().findFirst().map(PassthroughOwner::route)
                 : own;
-        List<PassthroughOwner> copies = all.stream()
+        List<PassthroughOwner> copyPolicy = all.stream()
                 .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.route()))
                 .toList();
-        return new PassthroughDecision(name, own, copies, local, fleet);
+        return new PassthroughDecision(name, own, copyPolicy, classifier, peers);
     }
 
     /**
@@ -52,10 +52,10 @@ record PassthroughDecision(
             return own.isPresent() && !isKeptOut();
         }
         return !isStandingBy()
-                && own.filter(route -> !(route.standing() == PassthroughRoute.Standing.DOWN
-                                        || fleet.isRefused(fleet.self(), name))
-                                || route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
-                                || others.stream().noneMatch(other -> other.is(PassthroughRoute.Standing.SERVING)))
+                && own.filter(route ->
+                                !(route.state() == PassthroughRoute.State.DOWN || peers.isRefused(peers.self(), name))
+                                        || route.kind() == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                                        || others.stream().noneMatch(other -> other.is(PassthroughRoute.State.SERVING)))
                         .isPresent();
     }
 
@@ -67,21 +67,21 @@ record PassthroughDecision(
         if (own.filter(route -> !route.isShared()).isPresent()) {
             return Optional.empty();
         }
-        return fleet.outages()
+        return peers.unavailable()
                 .holders()
-                .at(ClaimedPlace.passed(name.host(), name.port()))
-                .flatMap(holding -> holding.turn()
-                        .filter(turn -> holding.copyPolicy().isSingle()
+                .at(ClaimedPlace.passthrough(name.host(), name.port()))
+                .flatMap(decision -> decision.turn()
+                        .filter(turn -> decision.copyPolicy().isSingle()
                                 || turn.node().isEmpty()
-                                || (copies().takesTurns()
-                                        && ((own.isPresent() && turn.isAt(fleet.self()))
+                                || (copyPolicy().takesTurns()
+                                        && ((own.isPresent() && turn.isAt(peers.self()))
                                                 || shared().anyMatch(other -> turn.isAt(other.node()))))));
     }
 
     /** Returns true if this node's TCP router must get no connection, even if no other copy can be reached. */
     boolean isKeptOut() {
         return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP).isPresent()
-                && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
+                && turn().filter(turn -> !turn.isAt(peers.self())).isPresent();
     }
 
     private List<PassthroughOwner> inTurn(ServiceTurn turn) {
@@ -89,29 +89,29 @@ record PassthroughDecision(
     }
 
     /** Returns the strictest setting for copies that any claimant has. */
-    CopyPolicy copies() {
+    CopyPolicy copyPolicy() {
         return CopyPolicy.strictest(Stream.concat(own.stream(), others.stream().map(PassthroughOwner::route))
                 .map(PassthroughRoute::copyPolicy));
     }
 
     /** Returns the copies that serve before this node's, if the labels say {@code one-at-a-time}. */
     List<PassthroughOwner> earlierInTurn() {
-        if (own.filter(PassthroughRoute::isShared).isEmpty() || !copies().takesTurns()) {
+        if (own.filter(PassthroughRoute::isShared).isEmpty() || !copyPolicy().takesTurns()) {
             return List.of();
         }
         if (turn().isPresent()) {
             return inTurn(turn().orElseThrow());
         }
-        return shared().filter(other -> other.is(PassthroughRoute.Standing.SERVING)
-                        && !fleet.outages().isUnreachable(other))
-                .filter(other -> other.precedes(fleet.self(), own.orElseThrow()))
+        return shared().filter(other -> other.is(PassthroughRoute.State.SERVING)
+                        && !peers.unavailable().isUnreachable(other))
+                .filter(other -> other.precedes(peers.self(), own.orElseThrow()))
                 .toList();
     }
 
     /** Traefik prefers a local HTTP router to any TCP router, so a copy with client certificates cannot stand by. */
     private boolean isStandingBy() {
         return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP
-                                && route.standing() == PassthroughRoute.Standing.SERVING)
+                                && route.state() == PassthroughRoute.State.SERVING)
                         .isPresent()
                 && !earlierInTurn().isEmpty();
     }
@@ -121,23 +121,23 @@ record PassthroughDecision(
      * such a router.
      */
     Optional<PassthroughEntryPoint> entryPoint() {
-        return whyNoRouter().isEmpty() ? local.entryPoint(name.port()) : Optional.empty();
+        return whyNoRouter().isEmpty() ? classifier.entryPoint(name.port()) : Optional.empty();
     }
 
     private Optional<String> whyNoRouter() {
-        Optional<PassthroughEntryPoint> at = local.entryPoint(name.port());
-        if (!local.writesRouters()) {
+        Optional<PassthroughEntryPoint> entryPoint = classifier.entryPoint(name.port());
+        if (!classifier.writesRouters()) {
             return Optional.of("this node lacks builtin:traefik-http under 'templates' in its watcher.yaml");
         }
-        if (at.isEmpty()) {
+        if (entryPoint.isEmpty()) {
             return Optional.of("this node's Traefik has no entry point at port " + name.port()
                     + " that can be used: the port needs exactly one, not bound to the loopback");
         }
-        if (at.get().speaksFirst()) {
-            return Optional.of("this node's entry point " + at.get().name()
+        if (entryPoint.get().speaksFirst()) {
+            return Optional.of("this node's entry point " + entryPoint.get().name()
                     + " has only TCP routers without TLS, and adding a TLS router would make their clients hang");
         }
-        return own.isPresent() ? Optional.empty() : httpRouter(at.get());
+        return own.isPresent() ? Optional.empty() : httpRouter(entryPoint.get());
     }
 
     private Optional<String> httpRouter(PassthroughEntryPoint entryPoint) {
@@ -146,7 +146,7 @@ record PassthroughDecision(
         return Stream.concat(
                         entryPoint.httpsTaking(name.host()).stream()
                                 .map(router -> "this node's router " + router.shortName()),
-                        fleet.peers().entrySet().stream()
+                        peers.byNode().entrySet().stream()
                                 .filter(peer ->
                                         overTcp && peer.getValue().httpsHosts().contains(name.host()))
                                 .map(peer -> "a router of " + peer.getKey()))
@@ -158,8 +158,8 @@ record PassthroughDecision(
      * Returns the owners to which this node would pass the TLS server name's connections, in order of preference. Each
      * is asked for its permission (a lease).
      */
-    List<PassthroughOwner> wanted() {
-        if (isServedHere() || whyNotPassed().isPresent()) {
+    List<PassthroughOwner> candidates() {
+        if (isServedHere() || whyNoPassthrough().isPresent()) {
             return List.of();
         }
         if (turn().isPresent()) {
@@ -168,7 +168,7 @@ record PassthroughDecision(
         if (isStandingBy()) {
             return earlierInTurn();
         }
-        List<PassthroughOwner> serving = shared().filter(other -> other.is(PassthroughRoute.Standing.SERVING))
+        List<PassthroughOwner> serving = shared().filter(other -> other.is(PassthroughRoute.State.SERVING))
                 .toList();
         return serving.isEmpty() ? shared().toList() : serving;
     }
@@ -177,7 +177,7 @@ record PassthroughDecision(
      * Returns why this node cannot pass the TLS server name's connections through at all, even to an owner that is
      * reachable and agrees.
      */
-    Optional<String> whyNotPassed() {
+    Optional<String> whyNoPassthrough() {
         return whyNoRouter()
                 .or(() -> entryPoint().flatMap(this::refusal))
                 .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
@@ -199,14 +199,15 @@ record PassthroughDecision(
                 .map(first -> first.route().isShared()
                         ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
                                 + entryPoint.name() + " is not, so forwarding could expose a private service"
-                        : fleet.outages()
+                        : peers.unavailable()
                                 .whyWaiting(first)
                                 .orElse(first.node() + " keeps it local only; 'outrider discovered' on " + first.node()
                                         + " says why"));
     }
 
     private Stream<PassthroughOwner> shared() {
-        boolean internal = local.entryPoint(name.port())
+        boolean internal = classifier
+                .entryPoint(name.port())
                 .filter(PassthroughEntryPoint::isInternal)
                 .isPresent();
         return others.stream()

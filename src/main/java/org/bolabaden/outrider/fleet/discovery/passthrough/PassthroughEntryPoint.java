@@ -28,12 +28,13 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
     static Map<Integer, PassthroughEntryPoint> all(TraefikConfig config, Optional<String> clients) {
         Map<Integer, PassthroughEntryPoint> all = new TreeMap<>();
         config.entryPoints().values().stream()
-                .filter(one -> !one.udp() && whyUnpaired(one, config, clients).isEmpty())
-                .map(one -> new PassthroughEntryPoint(
-                        clients.equals(Optional.of(one.name())) ? PassthroughName.CLIENTS : one.port(),
-                        one,
-                        new RoutersByHost(working(config.tcp(), one).toList()),
-                        new RoutersByHost(working(config.http(), one)
+                .filter(entryPoint -> !entryPoint.udp()
+                        && whyUnpaired(entryPoint, config, clients).isEmpty())
+                .map(entryPoint -> new PassthroughEntryPoint(
+                        clients.equals(Optional.of(entryPoint.name())) ? PassthroughName.CLIENTS : entryPoint.port(),
+                        entryPoint,
+                        new RoutersByHost(working(config.tcp(), entryPoint).toList()),
+                        new RoutersByHost(working(config.http(), entryPoint)
                                 .filter(router -> router.tlsOptions().isPresent())
                                 .toList())))
                 .forEach(one -> all.put(one.port(), one));
@@ -44,33 +45,36 @@ record PassthroughEntryPoint(int port, EntryPoint settings, RoutersByHost tcp, R
      * Returns why connections cannot be passed through at this entry point; empty if they can. Nodes match their entry
      * points by port, so it needs a port of its own and must not be bound to the loopback.
      */
-    static Optional<String> whyUnpaired(EntryPoint one, TraefikConfig config, Optional<String> clients) {
-        if (clients.equals(Optional.of(one.name()))) {
+    static Optional<String> whyUnpaired(EntryPoint entryPoint, TraefikConfig config, Optional<String> clients) {
+        if (clients.equals(Optional.of(entryPoint.name()))) {
             return Optional.empty();
         }
-        if (isBoundTo(one, List.of("127.0.0.0/8", "::1/128")) || one.host().equals("localhost")) {
-            return Optional.of("it listens at " + one.name() + ", which is bound to the loopback");
+        if (isBoundTo(entryPoint, List.of("127.0.0.0/8", "::1/128"))
+                || entryPoint.host().equals("localhost")) {
+            return Optional.of("it listens at " + entryPoint.name() + ", which is bound to the loopback");
         }
-        boolean taken = one.port() == PassthroughName.CLIENTS
-                || one.port() == 0
+        boolean taken = entryPoint.port() == PassthroughName.CLIENTS
+                || entryPoint.port() == 0
                 || config.entryPoints().values().stream()
-                        .anyMatch(other -> !other.udp() && other.port() == one.port() && !other.equals(one));
+                        .anyMatch(other ->
+                                !other.udp() && other.port() == entryPoint.port() && !other.equals(entryPoint));
         if (!taken) {
             return Optional.empty();
         }
-        return Optional.of("it listens at " + one.name() + ", but nodes identify an entry point by its port,"
-                + " and port " + one.port()
+        return Optional.of("it listens at " + entryPoint.name() + ", but nodes identify an entry point by its port,"
+                + " and port " + entryPoint.port()
                 + " of this node may lead to another entry point; give the router's entry point a fixed port of its"
                 + " own, other than 443");
     }
 
-    private static Stream<Router> working(TraefikConfig.Routing routing, EntryPoint at) {
+    private static Stream<Router> working(TraefikConfig.Routing routing, EntryPoint entryPoint) {
         return routing.routers().values().stream()
-                .filter(router -> router.enabled() && router.entryPoints().contains(at.name()));
+                .filter(router -> router.enabled() && router.entryPoints().contains(entryPoint.name()));
     }
 
-    private static boolean isBoundTo(EntryPoint one, List<String> ranges) {
-        return HostName.isAddress(one.host()) && AddressRange.areWith(InetAddress.ofLiteral(one.host()), ranges);
+    private static boolean isBoundTo(EntryPoint entryPoint, List<String> ranges) {
+        return HostName.isAddress(entryPoint.host())
+                && AddressRange.areWith(InetAddress.ofLiteral(entryPoint.host()), ranges);
     }
 
     String name() {

@@ -33,21 +33,21 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * ({@link OrphanedRouterStatus}).
  *
  * @param serial grows with each change; it starts from the clock, so that no id returns after the state is lost
- * @param asked the leases that this node wants
+ * @param requested the leases that this node wants
  * @param ending those that it no longer wants, while Traefik may still have their routers
  * @param retired the serial at which a lease last began to end; the router file carries it
  */
 public record PassthroughLeases(
         long serial,
-        List<PassthroughLease> asked,
+        List<PassthroughLease> requested,
         List<PassthroughLease> ending,
         List<PassthroughLease> granted,
         long retired) {
     static final PassthroughLeases NONE = new PassthroughLeases(0, List.of(), List.of(), List.of(), 0);
-    private static final int DEEPEST = 2;
+    private static final int MAX_DEPTH = 2;
 
     public PassthroughLeases {
-        asked = List.copyOf(asked);
+        requested = List.copyOf(requested);
         ending = List.copyOf(ending);
         granted = List.copyOf(granted);
     }
@@ -57,14 +57,15 @@ public record PassthroughLeases(
      *
      * @param desired for each TLS server name, the owners to which this node would pass its connections
      * @param claimed the names that this node serves for the others
-     * @param heard the leases that the other nodes last reported, however long ago; a missing node has left the fleet
+     * @param reported the leases that the other nodes last reported, however long ago; a missing node has left the
+     *     fleet
      * @param loaded the version of the router file that Traefik has loaded, which is a value of {@link #retired}
      */
     record Input(
             NodeName self,
             Map<PassthroughName, List<NodeName>> desired,
             Set<PassthroughName> claimed,
-            Map<NodeName, PassthroughLeases> heard,
+            Map<NodeName, PassthroughLeases> reported,
             long loaded) {}
 
     /**
@@ -72,13 +73,13 @@ public record PassthroughLeases(
      * grant is kept until the asking node reports a later serial number without it.
      */
     static PassthroughLeases recalled(Input input) {
-        List<PassthroughLease> asked = input.heard().entrySet().stream()
+        List<PassthroughLease> requested = input.reported().entrySet().stream()
                 .flatMap(owner -> owner.getValue().granted.stream()
                         .filter(grant -> grant.node().equals(input.self()))
                         .map(grant -> new PassthroughLease(grant.name(), owner.getKey(), grant.id(), grant.depth())))
                 .toList();
         return new PassthroughLeases(
-                asked.stream().mapToLong(PassthroughLease::id).max().orElse(0), asked, List.of(), List.of(), 0);
+                requested.stream().mapToLong(PassthroughLease::id).max().orElse(0), requested, List.of(), List.of(), 0);
     }
 
     /** Requests, grants and ends pass-through leases as the input requires. Returns this object if nothing changes. */
@@ -87,19 +88,19 @@ public record PassthroughLeases(
         List<PassthroughLease> held = held(input);
         Map<PassthroughName, Integer> depths = depths(held);
         List<PassthroughLease> ended =
-                asked.stream().filter(lease -> !isWanted(lease, input)).toList();
+                requested.stream().filter(lease -> !isDesired(lease, input)).toList();
         List<PassthroughLease> nextEnding = Stream.concat(
                         input.loaded() == retired ? Stream.empty() : ending.stream(), ended.stream())
                 .toList();
-        List<PassthroughLease> nextAsked = ask(input, depths, step);
-        Set<PassthroughName> passing = Stream.concat(nextAsked.stream(), nextEnding.stream())
+        List<PassthroughLease> nextRequested = request(input, depths, step);
+        Set<PassthroughName> passing = Stream.concat(nextRequested.stream(), nextEnding.stream())
                 .map(PassthroughLease::name)
                 .collect(Collectors.toSet());
         List<PassthroughLease> nextGranted = grant(input, held, passing);
-        boolean same = nextAsked.equals(asked) && nextEnding.equals(ending) && nextGranted.equals(granted);
+        boolean same = nextRequested.equals(requested) && nextEnding.equals(ending) && nextGranted.equals(granted);
         return same && !isBehindOwnGrants(input)
                 ? this
-                : new PassthroughLeases(step, nextAsked, nextEnding, nextGranted, ended.isEmpty() ? retired : step);
+                : new PassthroughLeases(step, nextRequested, nextEnding, nextGranted, ended.isEmpty() ? retired : step);
     }
 
     /**
@@ -108,12 +109,12 @@ public record PassthroughLeases(
      * the grant.
      */
     private boolean isBehindOwnGrants(Input input) {
-        return input.heard().values().stream()
+        return input.reported().values().stream()
                 .flatMap(theirs -> theirs.granted.stream())
                 .anyMatch(grant -> grant.node().equals(input.self()) && grant.id() > serial);
     }
 
-    private static boolean isWanted(PassthroughLease lease, Input input) {
+    private static boolean isDesired(PassthroughLease lease, Input input) {
         return input.desired().getOrDefault(lease.name(), List.of()).contains(lease.node());
     }
 
@@ -124,9 +125,9 @@ public record PassthroughLeases(
     private List<PassthroughLease> held(Input input) {
         Map<PassthroughLease.Key, PassthroughLease> requests = requests(input);
         return granted.stream()
-                .filter(grant -> input.heard().containsKey(grant.node()))
+                .filter(grant -> input.reported().containsKey(grant.node()))
                 .filter(grant -> requests.containsKey(grant.key())
-                        || input.heard().getOrDefault(grant.node(), NONE).serial() < grant.id())
+                        || input.reported().getOrDefault(grant.node(), NONE).serial() < grant.id())
                 .map(grant ->
                         grant.atMost(requests.getOrDefault(grant.key(), grant).depth()))
                 .toList();
@@ -135,8 +136,8 @@ public record PassthroughLeases(
     /** Returns the leases that other nodes request from this node, each as this node would store it once granted. */
     private static Map<PassthroughLease.Key, PassthroughLease> requests(Input input) {
         Map<PassthroughLease.Key, PassthroughLease> requests = new LinkedHashMap<>();
-        input.heard()
-                .forEach((node, theirs) -> Stream.concat(theirs.asked.stream(), theirs.ending.stream())
+        input.reported()
+                .forEach((node, theirs) -> Stream.concat(theirs.requested.stream(), theirs.ending.stream())
                         .filter(lease -> lease.node().equals(input.self()))
                         .map(lease -> new PassthroughLease(lease.name(), node, lease.id(), lease.depth()))
                         .forEach(grant -> requests.put(grant.key(), grant)));
@@ -147,13 +148,13 @@ public record PassthroughLeases(
         return grants.stream().collect(Collectors.toMap(PassthroughLease::name, grant -> grant.depth() + 1, Math::max));
     }
 
-    private List<PassthroughLease> ask(Input input, Map<PassthroughName, Integer> depths, long step) {
+    private List<PassthroughLease> request(Input input, Map<PassthroughName, Integer> depths, long step) {
         Map<PassthroughName, List<PassthroughLease>> before =
-                asked.stream().collect(Collectors.groupingBy(PassthroughLease::name));
+                requested.stream().collect(Collectors.groupingBy(PassthroughLease::name));
         List<PassthroughLease> next = new ArrayList<>();
         new TreeMap<>(input.desired()).forEach((name, owners) -> {
             int depth = depths.getOrDefault(name, 0);
-            if (depth >= DEEPEST) {
+            if (depth >= MAX_DEPTH) {
                 return;
             }
             owners.stream()
@@ -182,11 +183,11 @@ public record PassthroughLeases(
      * Returns, for each server name, the owners that have granted this node a lease. It may pass connections only to
      * these.
      */
-    Map<PassthroughName, Set<NodeName>> usable(NodeName self, Map<NodeName, PassthroughLeases> heard) {
+    Map<PassthroughName, Set<NodeName>> usable(NodeName self, Map<NodeName, PassthroughLeases> reported) {
         Map<NodeName, Set<PassthroughLease.Key>> grants = new HashMap<>();
-        heard.forEach((node, theirs) -> grants.put(
+        reported.forEach((node, theirs) -> grants.put(
                 node, theirs.granted.stream().map(PassthroughLease::key).collect(Collectors.toSet())));
-        return asked.stream()
+        return requested.stream()
                 .filter(lease -> grants.getOrDefault(lease.node(), Set.of()).contains(lease.keyAtOtherParty(self)))
                 .collect(Collectors.groupingBy(
                         PassthroughLease::name, Collectors.mapping(PassthroughLease::node, Collectors.toSet())));
@@ -204,7 +205,7 @@ public record PassthroughLeases(
      */
     List<NodeName> blocking(PassthroughName name) {
         return granted.stream()
-                .filter(grant -> grant.name().equals(name) && grant.depth() + 1 >= DEEPEST)
+                .filter(grant -> grant.name().equals(name) && grant.depth() + 1 >= MAX_DEPTH)
                 .map(PassthroughLease::node)
                 .distinct()
                 .toList();

@@ -31,7 +31,7 @@ public record PassthroughName(String host, int port) implements Comparable<Passt
 
     /** Returns the server name with which the claim's clients connect. */
     public static PassthroughName ofClaim(RouteClaim claim) {
-        return new PassthroughName(claim.host().text(), claim.isPassed() ? claim.port() : CLIENTS);
+        return new PassthroughName(claim.host().text(), claim.isPassthrough() ? claim.port() : CLIENTS);
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record PassthroughObservedState(
         PassthroughStateFile.Content stored,
         OptionalLong loaded,
-        OrphanedRouterStatus unleased,
+        OrphanedRouterStatus orphaned,
         PassthroughPortProber.Results portTests,
         Set<Endpoint> down,
         Set<Endpoint> listening,

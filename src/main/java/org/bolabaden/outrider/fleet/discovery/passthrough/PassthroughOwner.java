@@ -23,11 +23,11 @@ record PassthroughOwner(NodeName node, PassthroughPeers.Peer peer, PassthroughRo
         return peer.entryPoint(port).map(address -> new PassthroughPortProber.Port(address, port));
     }
 
-    boolean precedes(NodeName other, PassthroughRoute its) {
-        return FIRST.compare(this, new PassthroughOwner(other, peer, its)) < 0;
+    boolean precedes(NodeName other, PassthroughRoute otherRoute) {
+        return FIRST.compare(this, new PassthroughOwner(other, peer, otherRoute)) < 0;
     }
 
-    boolean is(PassthroughRoute.Standing standing) {
-        return route.standing() == standing;
+    boolean is(PassthroughRoute.State state) {
+        return route.state() == state;
     }
 }

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * This node's knowledge of the other nodes, as far as passing connections through needs it.
  *
- * @param members all other nodes of the fleet, heard or not
- * @param peers the nodes that were heard
+ * @param nodes all other nodes of the fleet, heard or not
+ * @param byNode the nodes that were heard
  * @param refused for each node, including this one, the hosts that it claims but that services.yaml or a node's name
  *     gives to others
  * @param addresses the addresses of all nodes
@@ -21,41 +21,41 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record PassthroughPeers(
         NodeName self,
-        Set<NodeName> members,
-        Map<NodeName, Peer> peers,
+        Set<NodeName> nodes,
+        Map<NodeName, Peer> byNode,
         Map<NodeName, Set<String>> refused,
         List<String> addresses,
-        UnavailablePassthroughCopies outages,
+        UnavailablePassthroughCopies unavailable,
         List<String> former,
         OneAtATimeRelays relays) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
             NodeName self,
-            Set<NodeName> members,
-            Map<NodeName, Peer> peers,
+            Set<NodeName> nodes,
+            Map<NodeName, Peer> byNode,
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
-            UnavailablePassthroughCopies outages) {
-        this(self, members, peers, refused, addresses, outages, List.of(), OneAtATimeRelays.NONE);
+            UnavailablePassthroughCopies unavailable) {
+        this(self, nodes, byNode, refused, addresses, unavailable, List.of(), OneAtATimeRelays.NONE);
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
     public PassthroughPeers closedTo(Set<String> removed) {
         return new PassthroughPeers(
                 self,
-                members,
-                peers,
+                nodes,
+                byNode,
                 refused,
                 addresses,
-                outages,
+                unavailable,
                 removed.stream().sorted().toList(),
                 relays);
     }
 
     /** Returns this fleet as a node with those relays sees it. */
     public PassthroughPeers with(OneAtATimeRelays own) {
-        return new PassthroughPeers(self, members, peers, refused, addresses, outages, former, own);
+        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, own);
     }
 
     /**
@@ -67,7 +67,7 @@ public record PassthroughPeers(
      * @param quiet whether its Traefik logs nothing for a test connection
      */
     public record Peer(
-            Optional<Endpoint> edge, PassthroughReport offers, Set<String> httpsHosts, String settings, boolean quiet) {
+            Optional<Endpoint> edge, PassthroughReport report, Set<String> httpsHosts, String settings, boolean quiet) {
         /** Returns the address of its entry point for a name with that {@link PassthroughName#port}. */
         Optional<Endpoint> entryPoint(int port) {
             return edge.map(clients -> port == PassthroughName.CLIENTS ? clients : new Endpoint(clients.host(), port));
@@ -80,19 +80,19 @@ public record PassthroughPeers(
 
     Map<NodeName, PassthroughLeases> leases() {
         Map<NodeName, PassthroughLeases> all = new TreeMap<>();
-        members.forEach(node -> all.put(node, PassthroughLeases.NONE));
-        peers.forEach((node, peer) -> all.put(node, peer.offers().leases()));
+        nodes.forEach(node -> all.put(node, PassthroughLeases.NONE));
+        byNode.forEach((node, peer) -> all.put(node, peer.report().leases()));
         return all;
     }
 
     /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
     Map<PassthroughName, List<PassthroughOwner>> claimants() {
-        return peers.entrySet().stream()
-                .flatMap(peer -> peer.getValue().offers().claims().stream()
-                        .filter(route -> route.standing() != PassthroughRoute.Standing.OWN
-                                && !isRefused(peer.getKey(), route.name()))
+        return byNode.entrySet().stream()
+                .flatMap(peer -> peer.getValue().report().claims().stream()
+                        .filter(route ->
+                                route.state() != PassthroughRoute.State.OWN && !isRefused(peer.getKey(), route.name()))
                         .map(route -> new PassthroughOwner(
-                                peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), route))))
+                                peer.getKey(), peer.getValue(), unavailable.judged(peer.getKey(), route))))
                 .sorted(PassthroughOwner.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.route().name()));
     }

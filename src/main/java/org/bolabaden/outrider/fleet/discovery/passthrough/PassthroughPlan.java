@@ -20,9 +20,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Pure.
  */
 final class PassthroughPlan {
-    private final PassthroughRouteClassifier local;
-    private final PassthroughPeers fleet;
-    private final List<PassthroughDecision> choices;
+    private final PassthroughRouteClassifier classifier;
+    private final PassthroughPeers peers;
+    private final List<PassthroughDecision> decisions;
 
     /**
      * The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator.
@@ -35,33 +35,37 @@ final class PassthroughPlan {
             List<PassthroughCopies> copies,
             Map<PassthroughName, String> lasting) {}
 
-    PassthroughPlan(PassthroughRouteClassifier local, List<PassthroughRoute> claims, PassthroughPeers fleet) {
-        this.local = local;
-        this.fleet = fleet;
+    PassthroughPlan(PassthroughRouteClassifier classifier, List<PassthroughRoute> claims, PassthroughPeers peers) {
+        this.classifier = classifier;
+        this.peers = peers;
         Map<PassthroughName, PassthroughRoute> own =
                 claims.stream().collect(Collectors.toMap(PassthroughRoute::name, route -> route));
-        Map<PassthroughName, List<PassthroughOwner>> others = fleet.claimants();
-        this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
+        Map<PassthroughName, List<PassthroughOwner>> others = peers.claimants();
+        this.decisions = Stream.concat(own.keySet().stream(), others.keySet().stream())
                 .distinct()
                 .sorted()
                 .map(name -> PassthroughDecision.among(
-                        name, Optional.ofNullable(own.get(name)), others.getOrDefault(name, List.of()), local, fleet))
+                        name,
+                        Optional.ofNullable(own.get(name)),
+                        others.getOrDefault(name, List.of()),
+                        classifier,
+                        peers))
                 .toList();
     }
 
     PassthroughLeases.Input input(long loaded) {
         Map<PassthroughName, List<NodeName>> desired = new HashMap<>();
-        choices.forEach(decision -> desired.put(
+        decisions.forEach(decision -> desired.put(
                 decision.name(),
-                decision.wanted().stream().map(PassthroughOwner::node).toList()));
+                decision.candidates().stream().map(PassthroughOwner::node).toList()));
         Set<PassthroughName> claimed =
                 sharedHere().map(PassthroughDecision::name).collect(Collectors.toSet());
-        return new PassthroughLeases.Input(fleet.self(), desired, claimed, fleet.leases(), loaded);
+        return new PassthroughLeases.Input(peers.self(), desired, claimed, peers.leases(), loaded);
     }
 
     /** Returns true if other nodes, present or removed, may pass connections here. */
     boolean hasPeers() {
-        return !fleet.members().isEmpty() || closedToFormerNodes().findAny().isPresent();
+        return !peers.nodes().isEmpty() || closedToFormerNodes().findAny().isPresent();
     }
 
     /**
@@ -70,16 +74,16 @@ final class PassthroughPlan {
      * client of the private network.
      */
     private Stream<PassthroughRouters.Tcp> closedToFormerNodes() {
-        if (fleet.former().isEmpty()) {
+        if (peers.former().isEmpty()) {
             return Stream.empty();
         }
-        String from = fleet.former().stream()
+        String from = peers.former().stream()
                 .map(address -> "ClientIP(`" + address + "`)")
                 .collect(Collectors.joining(" || ", " && (", ")"));
         return sharedHere()
                 .flatMap(decision -> decision
                         .own()
-                        .filter(route -> route.kind() == PassthroughRoute.Kind.TCP && route.isGuarded())
+                        .filter(route -> route.kind() == PassthroughRoute.Kind.TCP && route.isProtected())
                         .flatMap(route -> decision.entryPoint()
                                 .filter(entryPoint -> !entryPoint.speaksFirst())
                                 .map(entryPoint -> new PassthroughRouters.Tcp(
@@ -92,7 +96,7 @@ final class PassthroughPlan {
     }
 
     private Stream<PassthroughDecision> sharedHere() {
-        return choices.stream()
+        return decisions.stream()
                 .filter(decision ->
                         decision.own().filter(PassthroughRoute::isShared).isPresent());
     }
@@ -103,7 +107,7 @@ final class PassthroughPlan {
      */
     Map<PassthroughPortProber.Port, PassthroughPortProber.Request> requests() {
         Map<PassthroughPortProber.Port, PassthroughPortProber.Request> requests = new HashMap<>();
-        choices.stream()
+        decisions.stream()
                 .filter(decision -> decision.entryPoint().isPresent())
                 .forEach(decision -> decision.others().stream()
                         .filter(other -> other.route().isShared())
@@ -113,8 +117,8 @@ final class PassthroughPlan {
                                         new PassthroughPortProber.Request(
                                                 other.peer().settings(),
                                                 other.peer().quiet(),
-                                                decision.wanted().size() > 1
-                                                        || decision.copies().takesTurns()),
+                                                decision.candidates().size() > 1
+                                                        || decision.copyPolicy().takesTurns()),
                                         (one, more) -> one.watched() ? one : more))));
         return requests;
     }
@@ -123,7 +127,7 @@ final class PassthroughPlan {
     Set<Endpoint> watchedContainers() {
         return sharedHere()
                 .filter(decision -> !decision.others().isEmpty())
-                .flatMap(decision -> local.containers(decision.name()).stream())
+                .flatMap(decision -> classifier.containers(decision.name()).stream())
                 .collect(Collectors.toSet());
     }
 
@@ -132,24 +136,24 @@ final class PassthroughPlan {
         Map<PassthroughPortProber.Port, PassthroughPortProber.Request> all = requests();
         sharedHere()
                 .flatMap(decision -> OneAtATimeRelayRouting.ownPort(decision).stream())
-                .forEach(port -> all.put(port, fleet.relays().ownTest()));
+                .forEach(port -> all.put(port, peers.relays().ownTest()));
         return all;
     }
 
     Set<Endpoint> watchedRelays() {
-        return fleet.relays().binds();
+        return peers.relays().binds();
     }
 
     /** Returns the fleet's choice among the name's copies, if this node follows it. */
     Optional<ServiceTurn> turn(PassthroughName name) {
-        return choices.stream()
+        return decisions.stream()
                 .filter(decision -> decision.name().equals(name))
                 .findFirst()
                 .flatMap(PassthroughDecision::turn);
     }
 
     Outcome outcome(PassthroughLeases leases, PassthroughPortProber.Results portTests, Set<Endpoint> listening) {
-        Map<PassthroughName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
+        Map<PassthroughName, Set<NodeName>> usable = leases.usable(peers.self(), peers.leases());
         Map<PassthroughName, PassthroughRouters.Tcp> tcp = new TreeMap<>();
         List<PassthroughRouters.Misdirected> misdirected = new ArrayList<>();
         List<PassthroughStatus> names = new ArrayList<>();
@@ -157,31 +161,31 @@ final class PassthroughPlan {
         List<PassthroughRouters.Tcp> aboveLabels =
                 new ArrayList<>(closedToFormerNodes().toList());
         Map<PassthroughName, String> lasting = new TreeMap<>();
-        for (PassthroughDecision decision : choices) {
-            PassthroughRouterBuilder routing = new PassthroughRouterBuilder(
+        for (PassthroughDecision decision : decisions) {
+            PassthroughRouterBuilder builder = new PassthroughRouterBuilder(
                     decision, leases, usable.getOrDefault(decision.name(), Set.of()), portTests);
             OneAtATimeRelayRouting relay = new OneAtATimeRelayRouting(decision, listening, portTests);
-            routing.router().map(relay::relayed).ifPresent(router -> tcp.put(decision.name(), router));
+            builder.router().map(relay::relayed).ifPresent(router -> tcp.put(decision.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
             relay.whyLasting().ifPresent(why -> lasting.put(decision.name(), why));
-            misdirected.addAll(routing.misdirected());
-            routing.shown().ifPresent(names::add);
-            routing.copies().ifPresent(copies::add);
+            misdirected.addAll(builder.misdirected());
+            builder.status().ifPresent(names::add);
+            builder.copies().ifPresent(copies::add);
         }
         leases.granted()
                 .forEach(grant -> closing(grant.name()).ifPresent(router -> tcp.putIfAbsent(grant.name(), router)));
-        Map<Integer, String> proofs = new TreeMap<>();
+        Map<Integer, String> probeEntryPoints = new TreeMap<>();
         sharedHere()
                 .forEach(decision -> decision.entryPoint()
-                        .ifPresent(entryPoint -> proofs.put(entryPoint.port(), entryPoint.name())));
+                        .ifPresent(entryPoint -> probeEntryPoints.put(entryPoint.port(), entryPoint.name())));
         return new Outcome(
                 new PassthroughRouters(
                         Stream.concat(tcp.values().stream(), aboveLabels.stream())
                                 .toList(),
                         misdirected,
-                        proofs,
+                        probeEntryPoints,
                         leases.retired(),
-                        local.oldRules()),
+                        classifier.oldRules()),
                 names,
                 copies,
                 lasting);
@@ -192,7 +196,8 @@ final class PassthroughPlan {
      * to this node's HTTP routers.
      */
     private Optional<PassthroughRouters.Tcp> closing(PassthroughName name) {
-        return local.entryPoint(name.port())
+        return classifier
+                .entryPoint(name.port())
                 .filter(entryPoint -> !entryPoint.speaksFirst())
                 .map(entryPoint -> new PassthroughRouters.Tcp(
                         name.toString(),

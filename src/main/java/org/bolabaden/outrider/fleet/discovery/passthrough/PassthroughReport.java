@@ -49,19 +49,19 @@ public final class PassthroughReport {
     }
 
     /** Returns the names that this node's Traefik has now, and the protected ones that have stopped. */
-    public PassthroughReport after(PassthroughRouteClassifier found, StoppedContainerClaimRetention rule) {
-        Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
+    public PassthroughReport after(PassthroughRouteClassifier classifier, StoppedContainerClaimRetention retention) {
+        Instant now = retention.now().truncatedTo(ChronoUnit.MILLIS);
         Set<PassthroughName> present =
-                found.claims().stream().map(PassthroughRoute::name).collect(Collectors.toSet());
-        Stream<PassthroughReservation> guarded = claims.stream()
-                .filter(route -> route.isGuarded() && route.standing() != PassthroughRoute.Standing.OWN)
+                classifier.claims().stream().map(PassthroughRoute::name).collect(Collectors.toSet());
+        Stream<PassthroughReservation> reserved = claims.stream()
+                .filter(route -> route.isProtected() && route.state() != PassthroughRoute.State.OWN)
                 .map(route ->
                         new PassthroughReservation(route.name(), route.kind(), route.priority(), route.since(), now));
         return with(
-                dated(found.claims(), _ -> now),
-                Stream.concat(stopped.stream(), guarded)
+                dated(classifier.claims(), _ -> now),
+                Stream.concat(stopped.stream(), reserved)
                         .filter(one -> !present.contains(one.name())
-                                && rule.keeps(one.name().toString(), one.gone()))
+                                && retention.keeps(one.name().toString(), one.gone()))
                         .toList());
     }
 
@@ -71,7 +71,7 @@ public final class PassthroughReport {
         stopped.forEach(one -> since.put(one.name(), one.since()));
         claims.forEach(one -> since.put(one.name(), one.since()));
         return found.stream()
-                .map(one -> one.with(one.standing(), since.getOrDefault(one.name(), ifNew.apply(one))))
+                .map(one -> one.with(one.state(), since.getOrDefault(one.name(), ifNew.apply(one))))
                 .toList();
     }
 

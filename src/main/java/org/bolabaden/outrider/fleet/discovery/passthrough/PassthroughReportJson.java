@@ -35,31 +35,31 @@ public final class PassthroughReportJson {
 
     private PassthroughReportJson() {}
 
-    public static void write(PassthroughReport offers, ObjectNode into) {
+    public static void write(PassthroughReport report, ObjectNode into) {
         ArrayNode claims = into.putArray("claims");
-        offers.claims().forEach(route -> write(route, write(route.name(), claims)));
-        offers.stopped()
+        report.claims().forEach(route -> write(route, write(route.name(), claims)));
+        report.stopped()
                 .forEach(one -> write(one.name(), into.withArrayProperty("stopped"))
                         .put("kind", word(one.kind()))
                         .put("priority", one.priority())
                         .put("since", one.since().toEpochMilli())
                         .put("gone", one.gone().toEpochMilli()));
-        write(offers.leases(), into);
+        write(report.leases(), into);
     }
 
     private static void write(PassthroughRoute route, ObjectNode into) {
         into.put("kind", word(route.kind()))
-                .put("standing", word(route.standing()))
+                .put("standing", word(route.state()))
                 .put("router", route.router())
                 .put("condition", route.condition())
                 .put("priority", route.priority())
                 .put("entry_point", route.entryPoint())
                 .put("internal", route.internal())
                 .put("since", route.since().toEpochMilli());
-        route.guards()
-                .forEach(guard -> into.withObjectProperty("notes")
+        route.accessControl()
+                .forEach(control -> into.withObjectProperty("notes")
                         .withArrayProperty("guards")
-                        .add(guard));
+                        .add(control));
         if (route.copyPolicy().isSaid()) {
             into.withObjectProperty("notes").put("copies", route.copyPolicy().word());
         }
@@ -73,7 +73,7 @@ public final class PassthroughReportJson {
 
     static void write(PassthroughLeases leases, ObjectNode into) {
         into.put("serial", leases.serial()).put("retired", leases.retired());
-        write(leases.asked(), into.putArray("asked"));
+        write(leases.requested(), into.putArray("asked"));
         write(leases.ending(), into.putArray("ending"));
         write(leases.granted(), into.putArray("granted"));
     }
@@ -134,9 +134,9 @@ public final class PassthroughReportJson {
         return new PassthroughRoute(
                 name(from),
                 kind.orElse(PassthroughRoute.Kind.TCP),
-                constant(from.path("standing"), PassthroughRoute.Standing.values())
-                        .filter(standing -> understood || standing == PassthroughRoute.Standing.OWN)
-                        .orElse(PassthroughRoute.Standing.KEPT),
+                constant(from.path("standing"), PassthroughRoute.State.values())
+                        .filter(state -> understood || state == PassthroughRoute.State.OWN)
+                        .orElse(PassthroughRoute.State.KEPT),
                 printable(from.path("router")),
                 understood ? condition : "",
                 from.path("priority").asInt(),

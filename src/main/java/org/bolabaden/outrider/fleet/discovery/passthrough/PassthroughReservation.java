@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.time.Instant;
 
 /**
- * A protected passthrough name whose router has gone within the last ten minutes, as during a restart. It keeps the name
- * from open rivals.
+ * A protected passthrough name whose router has gone within the last ten minutes, as during a restart. It keeps the
+ * name from open rivals.
  *
  * @param since when its node first had the router
  */

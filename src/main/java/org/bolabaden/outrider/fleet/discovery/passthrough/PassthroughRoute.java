@@ -14,25 +14,26 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty if they ask nothing else
  * @param entryPoint the node's name for the entry point
  * @param internal whether that entry point is bound to a private address, and is not the one for clients
- * @param guards the address lists and other access control of these routers as a sorted list of texts; equal for copies
+ * @param accessControl the address lists and other access control of these routers as a sorted list of texts; equal for
+ *     copies
  * @param copyPolicy what its labels say about copies on other nodes
  * @param paths the requests that get 421 over the connection of another name
  */
 public record PassthroughRoute(
         PassthroughName name,
         Kind kind,
-        Standing standing,
+        State state,
         String router,
         String condition,
         int priority,
         String entryPoint,
         boolean internal,
         Instant since,
-        List<String> guards,
+        List<String> accessControl,
         CopyPolicy copyPolicy,
         List<MisdirectedRequestMatcher> paths) {
     public PassthroughRoute {
-        guards = List.copyOf(guards);
+        accessControl = List.copyOf(accessControl);
         paths = List.copyOf(paths);
     }
 
@@ -40,26 +41,26 @@ public record PassthroughRoute(
     public PassthroughRoute(
             PassthroughName name,
             Kind kind,
-            Standing standing,
+            State state,
             String router,
             String condition,
             int priority,
             String entryPoint,
             boolean internal,
             Instant since,
-            List<String> guards,
+            List<String> accessControl,
             CopyPolicy copyPolicy) {
         this(
                 name,
                 kind,
-                standing,
+                state,
                 router,
                 condition,
                 priority,
                 entryPoint,
                 internal,
                 since,
-                guards,
+                accessControl,
                 copyPolicy,
                 MisdirectedRequestMatcher.WHOLE_HOST);
     }
@@ -72,7 +73,7 @@ public record PassthroughRoute(
     }
 
     /** How the other nodes treat connections for a TLS server name that this node has a router for. */
-    public enum Standing {
+    public enum State {
         /** The other nodes pass the name's connections through to this node. */
         SERVING,
         /** The name's container does not answer, so the other nodes prefer a copy. */
@@ -84,18 +85,19 @@ public record PassthroughRoute(
     }
 
     /**
-     * Returns true if {@code other} may stand in for this claim: this claim has no access control, or both have the same.
+     * Returns true if {@code other} may stand in for this claim: this claim has no access control, or both have the
+     * same.
      */
     boolean mayBeReplacedBy(PassthroughRoute other) {
-        return !isGuarded()
+        return !isProtected()
                 || (kind == other.kind
-                        && guards.equals(other.guards)
+                        && accessControl.equals(other.accessControl)
                         && (!isByAddress() || condition.equals(other.condition)));
     }
 
     /** Returns true if its routers keep some clients out, by their certificates or their addresses. */
-    public boolean isGuarded() {
-        return kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || isByAddress();
+    public boolean isProtected() {
+        return kind == Kind.CLIENT_CERTIFICATE || !accessControl.isEmpty() || isByAddress();
     }
 
     /**
@@ -120,12 +122,12 @@ public record PassthroughRoute(
 
     /** Returns this claim as one whose container the other nodes pass over for a copy. */
     PassthroughRoute down() {
-        return standing == Standing.SERVING ? with(Standing.DOWN, since) : this;
+        return state == State.SERVING ? with(State.DOWN, since) : this;
     }
 
     /** Returns true if the other nodes pass the name through to this node. */
     public boolean isShared() {
-        return standing == Standing.SERVING || standing == Standing.DOWN;
+        return state == State.SERVING || state == State.DOWN;
     }
 
     /**
@@ -139,8 +141,19 @@ public record PassthroughRoute(
         return "HostSNI(`" + name.host() + "`)";
     }
 
-    public PassthroughRoute with(Standing other, Instant first) {
+    public PassthroughRoute with(State other, Instant first) {
         return new PassthroughRoute(
-                name, kind, other, router, condition, priority, entryPoint, internal, first, guards, copyPolicy, paths);
+                name,
+                kind,
+                other,
+                router,
+                condition,
+                priority,
+                entryPoint,
+                internal,
+                first,
+                accessControl,
+                copyPolicy,
+                paths);
     }
 }

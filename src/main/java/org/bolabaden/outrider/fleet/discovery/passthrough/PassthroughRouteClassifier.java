@@ -28,9 +28,9 @@ public final class PassthroughRouteClassifier {
 
     private final Map<Integer, PassthroughEntryPoint> entryPoints;
     private final PassthroughSharingPolicy policy;
-    private final RouterPassthroughEligibility faults;
+    private final RouterPassthroughEligibility eligibility;
     private final boolean oldRules;
-    private final boolean guardsByRouter;
+    private final boolean checksTlsByRouter;
     private final Map<PassthroughName, PassthroughRoute> claims = new TreeMap<>();
     private final Map<PassthroughName, List<Endpoint>> containers = new HashMap<>();
     private final Set<LocalOnlyTcpRouter> kept = new LinkedHashSet<>();
@@ -49,15 +49,15 @@ public final class PassthroughRouteClassifier {
             PassthroughSharingPolicy policy) {
         this.entryPoints = PassthroughEntryPoint.all(config, clients);
         this.policy = policy;
-        this.faults = new RouterPassthroughEligibility(config, new RouterChainResolver(config), clients);
+        this.eligibility = new RouterPassthroughEligibility(config, new RouterChainResolver(config), clients);
         this.oldRules = config.oldRules().orElse(false);
-        this.guardsByRouter =
+        this.checksTlsByRouter =
                 version.filter(TraefikVersion::checksTlsOptionsByRouter).isPresent();
         config.tcp()
                 .routers()
                 .values()
                 .forEach(router ->
-                        faults.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
+                        eligibility.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
         // The entry point for clients is judged first, so that a name which it passes through is not reported for the
         // other entry points.
         entryPoints.values().stream()
@@ -84,7 +84,7 @@ public final class PassthroughRouteClassifier {
                     new PassthroughRoute(
                             name,
                             PassthroughRoute.Kind.CLIENT_CERTIFICATE,
-                            PassthroughRoute.Standing.KEPT,
+                            PassthroughRoute.State.KEPT,
                             broken.shortName(),
                             "",
                             LOWEST_PRIORITY,
@@ -92,7 +92,7 @@ public final class PassthroughRouteClassifier {
                             entryPoint.isInternal(),
                             Instant.EPOCH,
                             List.of(),
-                            policy.copies(host)));
+                            policy.copyPolicy(host)));
         }
     }
 
@@ -130,7 +130,7 @@ public final class PassthroughRouteClassifier {
                 new PassthroughRoute(
                         name,
                         kind,
-                        standing(entryPoint, host, routers, condition),
+                        state(entryPoint, host, routers, condition),
                         highest.shortName(),
                         TcpRuleExtraMatchers.canBe(condition) ? condition : "",
                         highest.priority(),
@@ -138,28 +138,29 @@ public final class PassthroughRouteClassifier {
                         entryPoint.isInternal(),
                         Instant.EPOCH,
                         routers.stream()
-                                .flatMap(faults::guards)
+                                .flatMap(eligibility::accessControl)
                                 .distinct()
                                 .sorted()
                                 .toList(),
-                        policy.copies(host),
-                        guardsByRouter && kind == PassthroughRoute.Kind.CLIENT_CERTIFICATE
+                        policy.copyPolicy(host),
+                        checksTlsByRouter && kind == PassthroughRoute.Kind.CLIENT_CERTIFICATE
                                 ? MisdirectedRequestMatcher.of(routers, host)
                                 : MisdirectedRequestMatcher.WHOLE_HOST));
         containers.put(
-                name, routers.stream().flatMap(faults::containers).distinct().toList());
+                name,
+                routers.stream().flatMap(eligibility::containers).distinct().toList());
         routers.stream()
                 .filter(router -> kind == PassthroughRoute.Kind.CLIENT_CERTIFICATE
                         && router.rule().filter(Rule::takesUnnamedHosts).isEmpty())
                 .forEach(router -> judgedHttp.add(router.shortName()));
     }
 
-    private PassthroughRoute.Standing standing(
+    private PassthroughRoute.State state(
             PassthroughEntryPoint entryPoint, String host, List<Router> routers, String condition) {
         Optional<String> own = policy.whyOwn(host);
         if (own.isPresent()) {
             keep(routers, own.get());
-            return PassthroughRoute.Standing.OWN;
+            return PassthroughRoute.State.OWN;
         }
         EntryPoint.Trust trust = entryPoint.settings().proxyProtocol();
         boolean trustsNone = !trust.insecure() && trust.trustedIps().isEmpty();
@@ -170,16 +171,16 @@ public final class PassthroughRouteClassifier {
             if (!claims.containsKey(new PassthroughName(host, PassthroughName.CLIENTS))) {
                 policy.whyUntrusted(entryPoint.settings()).ifPresent(why -> keep(routers, why));
             }
-            return PassthroughRoute.Standing.OWN;
+            return PassthroughRoute.State.OWN;
         }
         Optional<String> fault = fault(host, routers, condition);
         fault.or(() -> policy.whyUntrusted(entryPoint.settings())).ifPresent(why -> keep(routers, why));
         if (fault.isPresent() || trustsNone) {
-            return PassthroughRoute.Standing.KEPT;
+            return PassthroughRoute.State.KEPT;
         }
-        return routers.stream().allMatch(faults::isDown)
-                ? PassthroughRoute.Standing.DOWN
-                : PassthroughRoute.Standing.SERVING;
+        return routers.stream().allMatch(eligibility::isDown)
+                ? PassthroughRoute.State.DOWN
+                : PassthroughRoute.State.SERVING;
     }
 
     private Optional<String> fault(String host, List<Router> routers, String condition) {
@@ -197,7 +198,9 @@ public final class PassthroughRouteClassifier {
             return Optional.of(
                     "the routers for " + host + " have different TLS options, so Traefik applies none of them");
         }
-        return routers.stream().flatMap(router -> faults.kept(router).stream()).findFirst();
+        return routers.stream()
+                .flatMap(router -> eligibility.kept(router).stream())
+                .findFirst();
     }
 
     private void keep(List<Router> routers, String why) {
@@ -216,7 +219,7 @@ public final class PassthroughRouteClassifier {
     Optional<Router> usingClientAddress(PassthroughName name) {
         return entryPoint(name.port()).stream()
                 .flatMap(entryPoint -> entryPoint.tcpTaking(name.host()))
-                .filter(faults::usesClientAddress)
+                .filter(eligibility::usesClientAddress)
                 .findFirst();
     }
 

@@ -32,7 +32,7 @@ record PassthroughRouterBuilder(
      * it may be back before the next check.
      */
     private Optional<PassthroughOwner> target() {
-        List<PassthroughOwner> usable = decision.wanted().stream()
+        List<PassthroughOwner> usable = decision.candidates().stream()
                 .filter(owner -> granted.contains(owner.node()) && isIn(portTests.trusting(), owner))
                 .toList();
         return usable.stream()
@@ -114,7 +114,7 @@ record PassthroughRouterBuilder(
     private List<PassthroughRouters.Misdirected> misdirectedAt(PassthroughEntryPoint entryPoint) {
         String host = decision.name().host();
         List<PassthroughRouters.Misdirected> routers = new ArrayList<>();
-        for (MisdirectedRequestMatcher paths : guardedAt(entryPoint)) {
+        for (MisdirectedRequestMatcher paths : misdirectedRequests(entryPoint)) {
             String name = decision.name() + (routers.isEmpty() ? "" : ":" + routers.size());
             routers.add(new PassthroughRouters.Misdirected(
                     name, host, paths.condition(), entryPoint.aboveHttps(host, paths.priority()), entryPoint.name()));
@@ -127,7 +127,7 @@ record PassthroughRouterBuilder(
      * refuses all: no rule can tell these connections, for which the owner demands a certificate, from those of another
      * name.
      */
-    private List<MisdirectedRequestMatcher> guardedAt(PassthroughEntryPoint entryPoint) {
+    private List<MisdirectedRequestMatcher> misdirectedRequests(PassthroughEntryPoint entryPoint) {
         if (decision.own().isPresent() || decision.entryPoint().isEmpty() || entryPoint.hasHttp3()) {
             return MisdirectedRequestMatcher.WHOLE_HOST;
         }
@@ -152,14 +152,14 @@ record PassthroughRouterBuilder(
      * it without the certificate.
      */
     private Optional<PassthroughEntryPoint> forCertificate() {
-        return decision.local()
+        return decision.classifier()
                 .entryPoint(decision.name().port())
                 .filter(entryPoint -> !entryPoint.speaksFirst()
                         && entryPoint.httpsNaming(decision.name().host()).isEmpty());
     }
 
-    Optional<PassthroughStatus> shown() {
-        NodeName self = decision.fleet().self();
+    Optional<PassthroughStatus> status() {
+        NodeName self = decision.peers().self();
         List<NodeName> nodes = Stream.concat(
                         decision.own().map(any -> self).stream(),
                         decision.others().stream().map(PassthroughOwner::node))
@@ -186,14 +186,15 @@ record PassthroughRouterBuilder(
     }
 
     private String whyNoTarget() {
-        return decision.whyNotPassed().orElseGet(() -> lacking(decision.wanted().getFirst()));
+        return decision.whyNoPassthrough()
+                .orElseGet(() -> lacking(decision.candidates().getFirst()));
     }
 
     /** Returns the state of each copy; empty if the name stays local, or this node is not set up to pass it on. */
     Optional<PassthroughCopies> copies() {
         Optional<PassthroughRoute> own = decision.own().filter(PassthroughRoute::isShared);
         if (own.isEmpty()
-                && (decision.own().isPresent() || decision.whyNotPassed().isPresent())) {
+                && (decision.own().isPresent() || decision.whyNoPassthrough().isPresent())) {
             return Optional.empty();
         }
         Optional<NodeName> chosen = target().map(PassthroughOwner::node);
@@ -209,13 +210,13 @@ record PassthroughRouterBuilder(
                 : decision.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PassthroughCopies(decision.name(), decision.copies(), all, outOfTurn, split()));
+                : Optional.of(new PassthroughCopies(decision.name(), decision.copyPolicy(), all, outOfTurn, split()));
     }
 
     /** A connection goes to one node as a whole, so its requests cannot reach paths that only another node has. */
     private Optional<String> split() {
         Map<NodeName, PassthroughRoute> claims = new TreeMap<>();
-        decision.own().ifPresent(route -> claims.put(decision.fleet().self(), route));
+        decision.own().ifPresent(route -> claims.put(decision.peers().self(), route));
         decision.others().forEach(other -> claims.put(other.node(), other.route()));
         claims.values()
                 .removeIf(route -> !route.isShared() || route.kind() != PassthroughRoute.Kind.CLIENT_CERTIFICATE);
@@ -228,9 +229,9 @@ record PassthroughRouterBuilder(
     }
 
     private PassthroughCopies.Copy ownCopy(PassthroughRoute route, boolean chosen) {
-        NodeName self = decision.fleet().self();
-        boolean drained = decision.fleet().outages().isDrained(self, decision.name());
-        boolean down = route.standing() == PassthroughRoute.Standing.DOWN && !drained;
+        NodeName self = decision.peers().self();
+        boolean drained = decision.peers().unavailable().isDrained(self, decision.name());
+        boolean down = route.state() == PassthroughRoute.State.DOWN && !drained;
         return new PassthroughCopies.Copy(
                 self,
                 down ? BackendVerdict.Status.DOWN : BackendVerdict.Status.UP,
@@ -241,19 +242,21 @@ record PassthroughRouterBuilder(
     }
 
     private PassthroughCopies.Copy copy(PassthroughOwner owner, Optional<NodeName> chosen) {
-        UnavailablePassthroughCopies outages = decision.fleet().outages();
-        boolean drained = outages.isDrained(owner.node(), decision.name());
+        UnavailablePassthroughCopies unavailable = decision.peers().unavailable();
+        boolean drained = unavailable.isDrained(owner.node(), decision.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
         boolean inUse = gets || leases.isEnding(decision.name(), owner.node());
         BiFunction<BackendVerdict.Status, String, PassthroughCopies.Copy> copy =
                 (health, why) -> new PassthroughCopies.Copy(owner.node(), health, drained, gets, inUse, why);
-        if (outages.isUnreachable(owner)) {
+        if (unavailable.isUnreachable(owner)) {
             return copy.apply(BackendVerdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
         }
-        if (owner.is(PassthroughRoute.Standing.DOWN) && !drained) {
+        if (owner.is(PassthroughRoute.State.DOWN) && !drained) {
             return copy.apply(BackendVerdict.Status.DOWN, CONTAINER_DOWN);
         }
-        if (chosen.isEmpty() && decision.own().isEmpty() && decision.wanted().contains(owner)) {
+        if (chosen.isEmpty()
+                && decision.own().isEmpty()
+                && decision.candidates().contains(owner)) {
             return copy.apply(BackendVerdict.Status.UNVERIFIED, lacking(owner));
         }
         return copy.apply(
@@ -268,7 +271,7 @@ record PassthroughRouterBuilder(
             return "Traefik always routes an mTLS host to its own node's container, although the copy on "
                     + first.node() + " is older and should be the only active one";
         }
-        return decision.whyNotPassed().orElseGet(() -> lacking(first));
+        return decision.whyNoPassthrough().orElseGet(() -> lacking(first));
     }
 
     private String lacking(PassthroughOwner owner) {
@@ -296,6 +299,6 @@ record PassthroughRouterBuilder(
                         + address
                         + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
                         + owner.route().entryPoint() + ".proxyProtocol.trustedIPs="
-                        + String.join(",", decision.fleet().addresses());
+                        + String.join(",", decision.peers().addresses());
     }
 }

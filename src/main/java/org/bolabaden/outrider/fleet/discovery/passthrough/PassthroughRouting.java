@@ -10,84 +10,88 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
  *
- * <p>Routers and the report follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out loops.
- * New leases only go into {@link #toStore}, and count in the decision after they were saved.
+ * <p>Routers and the report follow the leases that are on the disk, as {@link PassthroughLeases} needs to rule out
+ * loops. New leases only go into {@link #toStore}, and count in the decision after they were saved.
  */
 public final class PassthroughRouting {
 
     private static final long UNSEEN = -1;
 
-    private final Optional<PassthroughRouteClassifier> local;
+    private final Optional<PassthroughRouteClassifier> classifier;
     private final Optional<PassthroughPlan> plan;
     private final Optional<PassthroughPlan.Outcome> outcome;
-    private final PassthroughReport offers;
+    private final PassthroughReport report;
     private final PassthroughStateFile.Content toStore;
-    private final PassthroughObservedState facts;
+    private final PassthroughObservedState observed;
     private final List<OneAtATimeRelay> relays;
 
     private PassthroughRouting(
-            Optional<PassthroughRouteClassifier> local,
+            Optional<PassthroughRouteClassifier> classifier,
             List<PassthroughRoute> claims,
             List<PassthroughReservation> stopped,
-            PassthroughPeers fleet,
-            PassthroughObservedState facts,
+            PassthroughPeers peers,
+            PassthroughObservedState observed,
             Instant now) {
-        PassthroughLeases stored = facts.stored().leases();
-        this.local = local;
-        this.facts = facts;
-        this.offers = new PassthroughReport(claims, stopped, stored);
-        this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
-        Optional<PassthroughPlan> acting = facts.unleased() == OrphanedRouterStatus.PRESENT ? Optional.empty() : plan;
-        this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
-        this.relays = fleet.relays().all().stream()
+        PassthroughLeases stored = observed.stored().leases();
+        this.classifier = classifier;
+        this.observed = observed;
+        this.report = new PassthroughReport(claims, stopped, stored);
+        this.plan = classifier.map(own -> new PassthroughPlan(own, claims, peers));
+        Optional<PassthroughPlan> acting =
+                observed.orphaned() == OrphanedRouterStatus.PRESENT ? Optional.empty() : plan;
+        this.outcome = acting.map(known -> known.outcome(stored, observed.portTests(), observed.listening()));
+        this.relays = peers.relays().all().stream()
                 .map(relay -> new OneAtATimeRelay(
                         relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
-        long loaded = local.filter(PassthroughRouteClassifier::writesRouters).isPresent()
-                ? facts.loaded().orElse(UNSEEN)
-                : stored.retired();
-        Optional<PassthroughPlan> leasing = facts.unleased() == OrphanedRouterStatus.NONE ? plan : Optional.empty();
+        long loaded =
+                classifier.filter(PassthroughRouteClassifier::writesRouters).isPresent()
+                        ? observed.loaded().orElse(UNSEEN)
+                        : stored.retired();
+        Optional<PassthroughPlan> leasing = observed.orphaned() == OrphanedRouterStatus.NONE ? plan : Optional.empty();
         this.toStore = leasing.map(known -> new PassthroughStateFile.Content(
-                        stored.next(known.input(loaded), now), facts.portTests().trusting()))
-                .orElse(facts.stored());
+                        stored.next(known.input(loaded), now),
+                        observed.portTests().trusting()))
+                .orElse(observed.stored());
     }
 
     /**
      * Decides from this node's names and those of the fleet.
      *
-     * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
+     * @param classifier the names of this node's Traefik; empty until it was read, and nothing changes so long
      */
     public static PassthroughRouting decide(
-            Optional<PassthroughRouteClassifier> local,
+            Optional<PassthroughRouteClassifier> classifier,
             PassthroughReport ranked,
-            PassthroughPeers fleet,
-            PassthroughObservedState facts,
+            PassthroughPeers peers,
+            PassthroughObservedState observed,
             Instant now) {
-        List<PassthroughRoute> claims = local.map(own -> ranked.dated(own.claims(), PassthroughRoute::since).stream()
-                        .map(route ->
-                                isDown(route, own, facts) || fleet.outages().isDrained(fleet.self(), route.name())
-                                        ? route.down()
-                                        : route)
+        List<PassthroughRoute> claims = classifier
+                .map(own -> ranked.dated(own.claims(), PassthroughRoute::since).stream()
+                        .map(route -> isDown(route, own, observed)
+                                        || peers.unavailable().isDrained(peers.self(), route.name())
+                                ? route.down()
+                                : route)
                         .toList())
                 .orElse(ranked.claims());
-        return new PassthroughRouting(local, claims, ranked.stopped(), fleet, facts, now);
+        return new PassthroughRouting(classifier, claims, ranked.stopped(), peers, observed, now);
     }
 
     private static boolean isDown(
-            PassthroughRoute route, PassthroughRouteClassifier own, PassthroughObservedState facts) {
+            PassthroughRoute route, PassthroughRouteClassifier own, PassthroughObservedState observed) {
         List<Endpoint> containers = own.containers(route.name());
-        return !containers.isEmpty() && facts.down().containsAll(containers);
+        return !containers.isEmpty() && observed.down().containsAll(containers);
     }
 
     /** Returns false until this node's Traefik was read. Its router file stays as it is so long. */
     public boolean isDecided() {
-        return local.isPresent();
+        return classifier.isPresent();
     }
 
     /** Returns the routers for Traefik; empty if it is to have no such file. */
     public Optional<PassthroughRouters> routers() {
-        boolean ending = !facts.stored().leases().ending().isEmpty();
+        boolean ending = !observed.stored().leases().ending().isEmpty();
         boolean hasPeers = plan.filter(PassthroughPlan::hasPeers).isPresent();
         return outcome.map(PassthroughPlan.Outcome::routers)
                 .filter(routers -> ending || (hasPeers && !routers.isEmpty()));
@@ -114,8 +118,8 @@ public final class PassthroughRouting {
     }
 
     /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */
-    public PassthroughReport offers() {
-        return offers;
+    public PassthroughReport report() {
+        return report;
     }
 
     /** Returns what has to be on the disk before the next decision. */
@@ -125,7 +129,7 @@ public final class PassthroughRouting {
 
     /** Returns true if each entry point to which this node would pass connections has passed its test. */
     public boolean isTested() {
-        return plan.filter(known -> facts.portTests()
+        return plan.filter(known -> observed.portTests()
                         .trusting()
                         .containsAll(known.requests().keySet()))
                 .isPresent();
@@ -135,10 +139,10 @@ public final class PassthroughRouting {
     Optional<PassthroughStateFile.Content> recalled(Instant now) {
         return plan.map(known -> known.input(UNSEEN)).flatMap(input -> {
             PassthroughLeases leases = PassthroughLeases.recalled(input);
-            return leases.asked().isEmpty()
+            return leases.requested().isEmpty()
                     ? Optional.empty()
                     : Optional.of(new PassthroughStateFile.Content(
-                            leases.next(input, now), facts.portTests().trusting()));
+                            leases.next(input, now), observed.portTests().trusting()));
         });
     }
 
@@ -149,12 +153,12 @@ public final class PassthroughRouting {
 
     /** Returns this node's routers that are not passed through. */
     public List<LocalOnlyTcpRouter> kept() {
-        return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), facts.udp().stream())
+        return Stream.concat(classifier.stream().flatMap(own -> own.kept().stream()), observed.udp().stream())
                 .toList();
     }
 
     /** Returns true if that HTTP router's connections are passed through, or {@link #kept} says why not. */
     public boolean hasJudged(String httpRouter) {
-        return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
+        return classifier.filter(own -> own.hasJudged(httpRouter)).isPresent();
     }
 }

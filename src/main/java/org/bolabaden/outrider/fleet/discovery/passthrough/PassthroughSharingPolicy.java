@@ -20,5 +20,5 @@ public interface PassthroughSharingPolicy {
     boolean writesRouters();
 
     /** Returns what this node's labels say about copies of the host on other nodes. */
-    CopyPolicy copies(String host);
+    CopyPolicy copyPolicy(String host);
 }

@@ -25,17 +25,17 @@ public final class PassthroughStateCollector implements AutoCloseable {
 
     private final List<NodeSettings.Template> templates;
     private final Runnable changed;
-    private final PassthroughStateFile disk;
-    private final FailureReportingStateWriter kept;
-    private final PassthroughConnectivityProber checks;
+    private final PassthroughStateFile file;
+    private final FailureReportingStateWriter stateWriter;
+    private final PassthroughConnectivityProber prober;
 
     private volatile PassthroughStateFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
-    private volatile OrphanedRouterStatus unleased;
+    private volatile OrphanedRouterStatus orphaned;
     private volatile List<LocalOnlyTcpRouter> udp = List.of();
 
     // Only the poller's thread uses this field.
-    private Optional<TraefikConfig> unasked = Optional.empty();
+    private Optional<TraefikConfig> unpolled = Optional.empty();
 
     // Only the thread that decides uses this field.
     private Optional<PassthroughPlan> tested = Optional.empty();
@@ -54,13 +54,13 @@ public final class PassthroughStateCollector implements AutoCloseable {
             EventSink events) {
         this.templates = templates;
         this.changed = changed;
-        this.disk = PassthroughStateFile.in(stateDirectory);
-        this.kept = new FailureReportingStateWriter(
+        this.file = PassthroughStateFile.in(stateDirectory);
+        this.stateWriter = new FailureReportingStateWriter(
                 events, "no new host name gets TLS passthrough, and none moves to another node");
-        this.stored = disk.read();
-        this.checks = new PassthroughConnectivityProber(
+        this.stored = file.read();
+        this.prober = new PassthroughConnectivityProber(
                 stored.proven(), relaysInUse(templates), reachability, changed, events);
-        this.unleased = OrphanedRouterStatus.atStart(stored.leases(), passesOn(templates));
+        this.orphaned = OrphanedRouterStatus.atStart(stored.leases(), passesOn(templates));
     }
 
     /**
@@ -85,22 +85,22 @@ public final class PassthroughStateCollector implements AutoCloseable {
     }
 
     /** Returns the present state. Never blocks. */
-    public PassthroughObservedState facts() {
+    public PassthroughObservedState observed() {
         return new PassthroughObservedState(
-                stored, loaded, unleased, checks.portTests(), checks.down(), checks.listening(), udp);
+                stored, loaded, orphaned, prober.portTests(), prober.down(), prober.listening(), udp);
     }
 
     /**
      * Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now.
      */
-    public boolean follow(PassthroughRouting decided) {
-        if (!decided.plan().equals(tested)) {
-            tested = decided.plan();
-            tested.ifPresent(checks::follow);
+    public boolean follow(PassthroughRouting routing) {
+        if (!routing.plan().equals(tested)) {
+            tested = routing.plan();
+            tested.ifPresent(prober::follow);
         }
-        PassthroughStateFile.Content next = decided.toStore();
+        PassthroughStateFile.Content next = routing.toStore();
         boolean other = !next.equals(stored);
-        if ((other || kept.isBehind()) && kept.write(() -> disk.write(next))) {
+        if ((other || stateWriter.isBehind()) && stateWriter.write(() -> file.write(next))) {
             stored = next;
             return other;
         }
@@ -108,44 +108,44 @@ public final class PassthroughStateCollector implements AutoCloseable {
     }
 
     /** Takes the lost leases back from their owners, so that the routers for them need not be purged. */
-    public void recall(PassthroughRouting decided, Instant now) {
-        if (unleased == OrphanedRouterStatus.PRESENT) {
-            decided.recalled(now)
-                    .filter(content -> kept.write(() -> disk.write(content)))
+    public void recall(PassthroughRouting routing, Instant now) {
+        if (orphaned == OrphanedRouterStatus.PRESENT) {
+            routing.recalled(now)
+                    .filter(content -> stateWriter.write(() -> file.write(content)))
                     .ifPresent(content -> {
                         stored = content;
-                        unleased = OrphanedRouterStatus.NONE;
+                        orphaned = OrphanedRouterStatus.NONE;
                     });
         }
     }
 
     /** Notes a new reading of Traefik. Runs on the poller's thread. */
     public void read(TraefikConfig traefik) {
-        unasked = Optional.of(traefik);
+        unpolled = Optional.of(traefik);
     }
 
     /**
      * Asks Traefik which version of the router file it has loaded, and for its UDP routers, each only when needed. Runs
      * on the poller's thread.
      */
-    public void ask(TraefikApi api) {
+    public void poll(TraefikApi api) {
         try {
-            if (unleased == OrphanedRouterStatus.UNKNOWN) {
-                unleased = PassthroughRouters.passesOn(api) ? OrphanedRouterStatus.PRESENT : OrphanedRouterStatus.NONE;
+            if (orphaned == OrphanedRouterStatus.UNKNOWN) {
+                orphaned = PassthroughRouters.passesOn(api) ? OrphanedRouterStatus.PRESENT : OrphanedRouterStatus.NONE;
                 changed.run();
             }
-            boolean purging = unleased == OrphanedRouterStatus.PRESENT;
+            boolean purging = orphaned == OrphanedRouterStatus.PRESENT;
             if (purging || !stored.leases().ending().isEmpty()) {
                 boolean inDirectory = purging && passesOn(templates);
-                loaded = PassthroughRouters.mark(api);
+                loaded = PassthroughRouters.loadedVersion(api);
                 if (!inDirectory && loaded.isEmpty()) {
-                    unleased = OrphanedRouterStatus.NONE;
+                    orphaned = OrphanedRouterStatus.NONE;
                 }
                 changed.run();
             }
-            if (unasked.isPresent()) {
-                udp = unasked.get().listensForUdp() ? udpRouters(api) : List.of();
-                unasked = Optional.empty();
+            if (unpolled.isPresent()) {
+                udp = unpolled.get().listensForUdp() ? udpRouters(api) : List.of();
+                unpolled = Optional.empty();
             }
         } catch (IOException unanswered) {
             // Ignored: the poller of Traefik's API reports such failures itself, and calls this method again in a
@@ -164,11 +164,11 @@ public final class PassthroughStateCollector implements AutoCloseable {
 
     /** Returns the thread of the connection tests, which the caller starts. */
     public PeriodicWorker worker() {
-        return checks.worker();
+        return prober.worker();
     }
 
     @Override
     public void close() {
-        checks.worker().close();
+        prober.worker().close();
     }
 }

@@ -66,7 +66,7 @@ public record PassthroughStateFile(Path path) {
                 new Stored(
                         leases.serial(),
                         leases.retired(),
-                        PassthroughLeaseJson.of(leases.asked()),
+                        PassthroughLeaseJson.of(leases.requested()),
                         PassthroughLeaseJson.of(leases.ending()),
                         PassthroughLeaseJson.of(leases.granted()),
                         content.proven().stream()

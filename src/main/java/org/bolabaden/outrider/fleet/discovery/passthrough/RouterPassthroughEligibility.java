@@ -58,7 +58,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
         }
         return Stream.<Stream<? extends ConfigElement>>of(
                         Stream.of(router),
-                        passages(router).flatMap(chain -> chain.middlewares().stream()),
+                        chainsOf(router).flatMap(chain -> chain.middlewares().stream()),
                         services(router))
                 .<ConfigElement>flatMap(elements -> elements)
                 .filter(element -> !element.unknownKeys().isEmpty())
@@ -70,13 +70,13 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
     /**
      * Describes what keeps clients away from the router's container, without the settings in which copies may differ.
      */
-    Stream<String> guards(Router router) {
-        Stream<String> middlewares = passages(router)
+    Stream<String> accessControl(Router router) {
+        Stream<String> middlewares = chainsOf(router)
                 .flatMap(chain -> chain.middlewares().stream())
-                .filter(Middleware::guards)
-                .map(guard -> Stream.concat(
-                                Stream.of(guard.type().replace("ipwhitelist", "ipallowlist")),
-                                guard.settings().at("sourceRange").texts().stream()
+                .filter(Middleware::controlsAccess)
+                .map(middleware -> Stream.concat(
+                                Stream.of(middleware.type().replace("ipwhitelist", "ipallowlist")),
+                                middleware.settings().at("sourceRange").texts().stream()
                                         .sorted())
                         .collect(Collectors.joining(" ")));
         Stream<String> certificate = router.tlsOptions().stream()
@@ -90,7 +90,7 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
     boolean usesClientAddress(Router router) {
         return router.rule().map(Rule::usesClientIp).orElse(true)
                 || kept(router).isPresent()
-                || passages(router).anyMatch(chain -> !chain.middlewares().isEmpty())
+                || chainsOf(router).anyMatch(chain -> !chain.middlewares().isEmpty())
                 || services(router)
                         .map(service -> service.definition().at("loadBalancer"))
                         .anyMatch(balancer -> balancer.at("proxyProtocol").exists()
@@ -129,10 +129,10 @@ record RouterPassthroughEligibility(TraefikConfig config, RouterChainResolver ch
     }
 
     private Stream<TraefikService> services(Router router) {
-        return passages(router).flatMap(chain -> chain.services().stream());
+        return chainsOf(router).flatMap(chain -> chain.services().stream());
     }
 
-    private Stream<RouterChain> passages(Router router) {
-        return router.entryPoints().stream().limit(1).flatMap(name -> chains.passages(router, name).stream());
+    private Stream<RouterChain> chainsOf(Router router) {
+        return router.entryPoints().stream().limit(1).flatMap(name -> chains.chainsOf(router, name).stream());
     }
 }

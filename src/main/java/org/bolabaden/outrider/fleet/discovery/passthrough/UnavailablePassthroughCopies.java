@@ -37,7 +37,7 @@ public record UnavailablePassthroughCopies(
     /** Returns another node's claim as this node treats it. */
     PassthroughRoute judged(NodeName node, PassthroughRoute route) {
         if (waiting.containsKey(new Copy(node, route.name()))) {
-            return route.with(PassthroughRoute.Standing.KEPT, route.since());
+            return route.with(PassthroughRoute.State.KEPT, route.since());
         }
         return isDrained(node, route.name()) ? route.down() : route;
     }
@@ -54,8 +54,9 @@ public record UnavailablePassthroughCopies(
     boolean isDrained(NodeName node, PassthroughName name) {
         return !drained.isEmpty()
                 && ((drained.contains(new DrainTarget.OfNode(node))
-                                && holders.at(ClaimedPlace.passed(name.host(), name.port()))
-                                        .filter(held -> held.copyPolicy().isSingle())
+                                && holders.at(ClaimedPlace.passthrough(name.host(), name.port()))
+                                        .filter(decision ->
+                                                decision.copyPolicy().isSingle())
                                         .isEmpty())
                         || name.serviceNames().stream()
                                 .flatMap(service -> Stream.of(

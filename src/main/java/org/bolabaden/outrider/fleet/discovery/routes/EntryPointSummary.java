@@ -21,7 +21,7 @@ public record EntryPointSummary(boolean installed, List<Port> ports) {
      *
      * @param port such as {@code 443} or {@code 53/udp}
      * @param middlewares the names of its middlewares, with each chain replaced by its parts
-     * @param guards the types of those that may refuse a client
+     * @param accessControl the types of those that may refuse a client
      * @param definitions a fingerprint of the middlewares' settings
      * @param settings a fingerprint of its redirection, TLS options, trusted proxies and {@code asDefault}
      */
@@ -29,7 +29,7 @@ public record EntryPointSummary(boolean installed, List<Port> ports) {
             String port,
             String name,
             List<String> middlewares,
-            List<String> guards,
+            List<String> accessControl,
             String definitions,
             String settings) {}
 

@@ -17,7 +17,8 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
  * @param exactEntryPoint true if the owner has another entry point that serves the host differently, so that a test
  *     connection must show that requests arrive at the one for clients
  * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
- * @param certain true if strangers would certainly, and not just perhaps, pass the access control under a node's address
+ * @param certain true if strangers would certainly, and not just perhaps, pass the access control under a node's
+ *     address
  * @param excused true if the route is passed on by headers anyway, because an earlier release did so
  */
 public record HeaderHopRequirements(
@@ -128,7 +129,7 @@ public record HeaderHopRequirements(
         return level == Level.UNKNOWN || (level == Level.ADDRESS && !excused);
     }
 
-    public ClientIpRequirements terms() {
+    public ClientIpRequirements clientIp() {
         return new ClientIpRequirements(
                 level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED && !excused);
     }

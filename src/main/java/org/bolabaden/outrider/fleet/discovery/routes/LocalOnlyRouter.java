@@ -12,7 +12,7 @@ import java.util.List;
  * @param forPeers its description for the other nodes, if it listens at an entry point for clients
  */
 public record LocalOnlyRouter(
-        String router, String rule, String reason, List<String> hosts, List<NodeRoutes.HomeRouter> forPeers) {
+        String router, String rule, String reason, List<String> hosts, List<NodeRoutes.UnsharedRouter> forPeers) {
     public LocalOnlyRouter {
         hosts = List.copyOf(hosts);
         forPeers = List.copyOf(forPeers);

@@ -29,7 +29,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
     public static final MissingRouteGracePeriod NONE = new MissingRouteGracePeriod(Set.of(), Map.of());
 
     /** The routes to share after a reading, and those of them that it has missed. */
-    public record Read(List<NodeRoute> routes, MissingRouteGracePeriod missed) {}
+    public record Read(List<NodeRoute> routes, MissingRouteGracePeriod grace) {}
 
     /**
      * Compares a reading of Traefik with the last routes.
@@ -40,8 +40,8 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
             List<NodeRoute> last,
             List<NodeRoute> found,
             Set<String> providers,
-            StoppedContainerClaimRetention stopped) {
-        Instant now = stopped.now();
+            StoppedContainerClaimRetention retention) {
+        Instant now = retention.now();
         Map<String, NodeRoute> lacking =
                 last.stream().collect(Collectors.toMap(NodeRoute::key, Function.identity(), (one, _) -> one));
         List<NodeRoute> next = new ArrayList<>();
@@ -67,7 +67,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
             }
         }
         next.removeIf(route ->
-                route.gone().filter(gone -> !stopped.keeps(route.key(), gone)).isPresent());
+                route.gone().filter(gone -> !retention.keeps(route.key(), gone)).isPresent());
         next.sort(Comparator.comparing(NodeRoute::key));
         return new Read(next, new MissingRouteGracePeriod(first, empty));
     }

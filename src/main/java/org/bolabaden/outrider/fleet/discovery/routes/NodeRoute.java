@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param rule the rule of these requests, in the syntax of Traefik 3
  * @param whole true if the route takes every request for that host
  * @param path the path at which a check reaches the route; empty if the rule asks for more than host and path
- * @param guard the kind of middleware that may answer in place of the application
+ * @param auth the kind of middleware that may answer in place of the application
  * @param http2 true if the route needs HTTP/2 all the way
  * @param sticky true if a client stays with one container
  * @param variants the route's router for each scheme that it is served by, at least one
@@ -40,7 +40,7 @@ public record NodeRoute(
         ClaimedHost host,
         boolean whole,
         Optional<String> path,
-        AuthMiddlewarePresence guard,
+        AuthMiddlewarePresence auth,
         boolean http2,
         boolean sticky,
         Map<EntryPointScheme, OwnerRouter> variants,
@@ -64,7 +64,7 @@ public record NodeRoute(
             ClaimedHost host,
             boolean whole,
             Optional<String> path,
-            AuthMiddlewarePresence guard,
+            AuthMiddlewarePresence auth,
             boolean http2,
             boolean sticky,
             Map<EntryPointScheme, OwnerRouter> variants,
@@ -78,7 +78,7 @@ public record NodeRoute(
                 host,
                 whole,
                 path,
-                guard,
+                auth,
                 http2,
                 sticky,
                 variants,
@@ -92,7 +92,7 @@ public record NodeRoute(
      * one.
      */
     public boolean login() {
-        return guard != AuthMiddlewarePresence.NONE;
+        return auth != AuthMiddlewarePresence.NONE;
     }
 
     public Optional<OwnerRouter> variant(EntryPointScheme scheme) {
@@ -117,14 +117,14 @@ public record NodeRoute(
     }
 
     /**
-     * Returns the route's access control: its address list, its auth or similar middleware, and whether it depends on the
-     * client's address.
+     * Returns the route's access control: its address list, its auth or similar middleware, and whether it depends on
+     * the client's address.
      */
-    public RouteClaim.Guard protection() {
+    public RouteClaim.AccessControl access() {
         boolean byAddress = variants.values().stream()
                 .anyMatch(router -> router.requirements().level() != HeaderHopRequirements.Level.NOTHING);
-        return new RouteClaim.Guard(
-                allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
+        return new RouteClaim.AccessControl(
+                allowed(), auth, byAddress, variant(mainScheme()).orElseThrow().accessControl());
     }
 
     /** Names the application. A container's service and port are no part of that: an update may change them. */
@@ -144,7 +144,7 @@ public record NodeRoute(
     }
 
     /** Returns the host name in Outrider's own requests to the route. */
-    public String askedName() {
+    public String probeHost() {
         return host.isPattern()
                 ? HostPatterns.example(Rule.asWritten(rule), host).orElse(host.sample())
                 : host.text();
@@ -161,7 +161,7 @@ public record NodeRoute(
 
     /** Returns true if the labels of both routes describe the same application. */
     public boolean isOfTheSame(NodeRoute other) {
-        return application().equals(other.application()) && protection().letsInLike(other.protection());
+        return application().equals(other.application()) && access().letsInLike(other.access());
     }
 
     /**
@@ -207,9 +207,9 @@ public record NodeRoute(
         return with(Map.of(scheme, variant(scheme).orElseThrow()), since, gone);
     }
 
-    public NodeRoute with(CopyPolicy said) {
+    public NodeRoute with(CopyPolicy copyPolicy) {
         return new NodeRoute(
-                router, service, port, rule, host, whole, path, guard, http2, sticky, variants, since, gone, said);
+                router, service, port, rule, host, whole, path, auth, http2, sticky, variants, since, gone, copyPolicy);
     }
 
     private NodeRoute with(Map<EntryPointScheme, OwnerRouter> otherVariants, Instant first, Optional<Instant> end) {
@@ -221,7 +221,7 @@ public record NodeRoute(
                 host,
                 whole,
                 path,
-                guard,
+                auth,
                 http2,
                 sticky,
                 otherVariants,

@@ -41,7 +41,7 @@ public final class NodeRouteValidator {
                         .allMatch(range -> AddressRange.parse(range).isPresent());
     }
 
-    public static boolean canBe(NodeRoutes.HomeRouter router) {
+    public static boolean canBe(NodeRoutes.UnsharedRouter router) {
         return HostName.isValid(router.host().text())
                 && isPriority(router.priority())
                 && (router.rule().isEmpty() || isRule(router.rule(), router.host()));

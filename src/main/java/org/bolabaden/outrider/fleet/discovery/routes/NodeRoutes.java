@@ -21,11 +21,11 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param entryPoints its names for the entry points of both edges
  * @param routes the routes that it serves for other nodes, sorted by host and router
  * @param closed hosts that demand something of clients which no other node can pass on, such as a client certificate
- * @param home the routers that the node does not share
+ * @param localOnly the routers that the node does not share
  * @param readTimeout the time in which a client must send the request; empty if there is no limit
- * @param facts the settings that decide which hop may be used; empty if the node's release knows only the hop by
+ * @param capabilities the settings that decide which hop may be used; empty if the node's release knows only the hop by
  *     headers
- * @param passed the names that other nodes pass through to it
+ * @param passthrough the names that other nodes pass through to it
  */
 public record NodeRoutes(
         URI edge,
@@ -33,15 +33,15 @@ public record NodeRoutes(
         TraefikEntryPointNames entryPoints,
         List<NodeRoute> routes,
         List<String> closed,
-        List<HomeRouter> home,
+        List<UnsharedRouter> localOnly,
         Optional<Duration> readTimeout,
-        Optional<TraefikCapabilities> facts,
-        PassthroughReport passed) {
+        Optional<TraefikCapabilities> capabilities,
+        PassthroughReport passthrough) {
 
     public NodeRoutes {
         routes = List.copyOf(routes);
         closed = List.copyOf(closed);
-        home = List.copyOf(home);
+        localOnly = List.copyOf(localOnly);
     }
 
     /** Creates the routes of a node that has no name to pass through. */
@@ -51,28 +51,48 @@ public record NodeRoutes(
             TraefikEntryPointNames entryPoints,
             List<NodeRoute> routes,
             List<String> closed,
-            List<HomeRouter> home,
+            List<UnsharedRouter> localOnly,
             Optional<Duration> readTimeout,
-            Optional<TraefikCapabilities> facts) {
-        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassthroughReport.NONE);
+            Optional<TraefikCapabilities> capabilities) {
+        this(
+                edge,
+                plainEdge,
+                entryPoints,
+                routes,
+                closed,
+                localOnly,
+                readTimeout,
+                capabilities,
+                PassthroughReport.NONE);
     }
 
-    public NodeRoutes with(PassthroughReport names) {
-        return new NodeRoutes(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
+    public NodeRoutes with(PassthroughReport report) {
+        return new NodeRoutes(
+                edge, plainEdge, entryPoints, routes, closed, localOnly, readTimeout, capabilities, report);
     }
 
     public NodeRoutes withRoutes(List<NodeRoute> others) {
-        return new NodeRoutes(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed);
+        return new NodeRoutes(
+                edge, plainEdge, entryPoints, others, closed, localOnly, readTimeout, capabilities, passthrough);
     }
 
     /** Returns a copy with other edge URLs. */
     public NodeRoutes at(URI otherEdge, Optional<URI> otherPlainEdge) {
-        return new NodeRoutes(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
+        return new NodeRoutes(
+                otherEdge,
+                otherPlainEdge,
+                entryPoints,
+                routes,
+                closed,
+                localOnly,
+                readTimeout,
+                capabilities,
+                passthrough);
     }
 
     /** Returns a copy that keeps the URLs and settings of the node's Traefik, and has no routes. */
     public NodeRoutes withoutRoutes() {
-        return new NodeRoutes(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
+        return new NodeRoutes(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, capabilities);
     }
 
     /**
@@ -94,8 +114,8 @@ public record NodeRoutes(
     }
 
     /** Returns the hop secret of the node's requests; empty if its release sends none. */
-    public Optional<HopSecret> mark() {
-        return facts.flatMap(TraefikCapabilities::mark);
+    public Optional<HopSecret> secret() {
+        return capabilities.flatMap(TraefikCapabilities::secret);
     }
 
     public NodeRoutes with(WildcardHostReport found) {
@@ -105,24 +125,24 @@ public record NodeRoutes(
                 entryPoints,
                 routes,
                 closed,
-                home,
+                localOnly,
                 readTimeout,
-                facts.map(known -> known.with(found)),
-                passed);
+                capabilities.map(known -> known.with(found)),
+                passthrough);
     }
 
     public WildcardHostReport patterns() {
-        return facts.map(TraefikCapabilities::patterns).orElse(WildcardHostReport.NONE);
+        return capabilities.map(TraefikCapabilities::patterns).orElse(WildcardHostReport.NONE);
     }
 
     /** Returns the routers that take hosts which they do not name, shared or not. */
-    public List<WildcardRouter> wide() {
-        return facts.map(TraefikCapabilities::wide).orElse(List.of());
+    public List<WildcardRouter> wildcards() {
+        return capabilities.map(TraefikCapabilities::wildcards).orElse(List.of());
     }
 
     /** Returns the node's report of its links to the other nodes. */
     public NodeLinkReport links() {
-        return facts.map(TraefikCapabilities::links).orElse(NodeLinkReport.WHOLE);
+        return capabilities.map(TraefikCapabilities::links).orElse(NodeLinkReport.WHOLE);
     }
 
     public NodeRoutes with(NodeLinkReport links) {
@@ -132,15 +152,15 @@ public record NodeRoutes(
                 entryPoints,
                 routes,
                 closed,
-                home,
+                localOnly,
                 readTimeout,
-                facts.map(known -> known.with(links)),
-                passed);
+                capabilities.map(known -> known.with(links)),
+                passthrough);
     }
 
     /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */
-    public Optional<TraefikCapabilities.OfEntryPoint> factsAt(EntryPointScheme scheme) {
-        return facts.map(known -> known.entryPoints().get(scheme));
+    public Optional<TraefikCapabilities.OfEntryPoint> capabilitiesAt(EntryPointScheme scheme) {
+        return capabilities.map(known -> known.entryPoints().get(scheme));
     }
 
     /**
@@ -152,14 +172,14 @@ public record NodeRoutes(
      * @param tlsOptions the TLS options that it gives the host; empty for the default ones, or if other nodes cannot
      *     apply them
      */
-    public record HomeRouter(
+    public record UnsharedRouter(
             ClaimedHost host, int priority, String rule, Set<EntryPointScheme> schemes, String tlsOptions) {
-        public HomeRouter {
+        public UnsharedRouter {
             schemes = Set.copyOf(schemes);
         }
 
         /** Describes a router without TLS options of its own. */
-        public HomeRouter(ClaimedHost host, int priority, String rule, Set<EntryPointScheme> schemes) {
+        public UnsharedRouter(ClaimedHost host, int priority, String rule, Set<EntryPointScheme> schemes) {
             this(host, priority, rule, schemes, "");
         }
     }

@@ -24,7 +24,7 @@ public record NodeRoutesFile(Path path) {
     /** Each entry of {@code nodes} is what {@link NodeRoutesJson} writes, with the node's name before it. */
     @RegisterForReflection
     private record Stored(JsonNode nodes) implements JsonRecord {
-        Map<NodeName, NodeRoutes> toOffers() {
+        Map<NodeName, NodeRoutes> toRoutes() {
             Map<NodeName, NodeRoutes> known = new TreeMap<>();
             for (JsonNode one : nodes) {
                 String node = one.path("node").asText();
@@ -47,7 +47,7 @@ public record NodeRoutesFile(Path path) {
      * @throws IOException when the file cannot be read
      */
     public Map<NodeName, NodeRoutes> read() throws IOException {
-        return FILE.read(path, Stored::toOffers).orElse(Map.of());
+        return FILE.read(path, Stored::toRoutes).orElse(Map.of());
     }
 
     /**

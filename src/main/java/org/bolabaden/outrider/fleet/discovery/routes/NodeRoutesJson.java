@@ -41,25 +41,27 @@ public final class NodeRoutesJson {
         names.put("redirects", routes.entryPoints().redirects());
         routes.readTimeout().ifPresent(time -> into.put("read_timeout_seconds", time.toSeconds()));
         ArrayNode open = into.putArray("routes");
-        ArrayNode guarded = into.putArray("guarded_routes");
-        routes.routes().forEach(route -> RouteJson.write(route, (isGuarded(route) ? guarded : open).addObject()));
+        ArrayNode protectedRoutes = into.putArray("guarded_routes");
+        routes.routes()
+                .forEach(route -> RouteJson.write(route, (isProtected(route) ? protectedRoutes : open).addObject()));
         routes.closed().forEach(into.putArray("closed")::add);
-        ArrayNode home = into.putArray("home");
-        routes.home().forEach(router -> write(router, home.addObject()));
-        routes.facts().ifPresent(facts -> TraefikCapabilitiesJson.write(facts, into.putObject("facts")));
-        if (!routes.passed().equals(PassthroughReport.NONE)) {
-            PassthroughReportJson.write(routes.passed(), into.putObject("passed"));
+        ArrayNode localOnly = into.putArray("home");
+        routes.localOnly().forEach(router -> write(router, localOnly.addObject()));
+        routes.capabilities()
+                .ifPresent(capabilities -> TraefikCapabilitiesJson.write(capabilities, into.putObject("facts")));
+        if (!routes.passthrough().equals(PassthroughReport.NONE)) {
+            PassthroughReportJson.write(routes.passthrough(), into.putObject("passed"));
         }
     }
 
-    private static boolean isGuarded(NodeRoute route) {
+    private static boolean isProtected(NodeRoute route) {
         return route.variants().values().stream()
                 .map(OwnerRouter::requirements)
                 .anyMatch(requirements -> requirements.ownerOnly()
                         || !(requirements.excused() || requirements.repeated().isEmpty()));
     }
 
-    private static void write(NodeRoutes.HomeRouter router, ObjectNode into) {
+    private static void write(NodeRoutes.UnsharedRouter router, ObjectNode into) {
         into.put("host", router.host().text())
                 .put("priority", router.priority())
                 .put("rule", router.rule());
@@ -88,7 +90,7 @@ public final class NodeRoutesJson {
                                 .toList(),
                         from.path("home")
                                 .valueStream()
-                                .map(NodeRoutesJson::home)
+                                .map(NodeRoutesJson::unsharedRouter)
                                 .filter(NodeRouteValidator::canBe)
                                 .limit(MAX)
                                 .toList(),
@@ -99,8 +101,8 @@ public final class NodeRoutesJson {
                         PassthroughReportJson.read(from.path("passed"))));
     }
 
-    private static NodeRoutes.HomeRouter home(JsonNode from) {
-        return new NodeRoutes.HomeRouter(
+    private static NodeRoutes.UnsharedRouter unsharedRouter(JsonNode from) {
+        return new NodeRoutes.UnsharedRouter(
                 new ClaimedHost(from.path("host").asText()),
                 from.path("priority").asInt(),
                 from.path("rule").asText(),

@@ -12,7 +12,8 @@ import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
  * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
  *     owner does not say
  * @param beforeRedirect true for a router of plain HTTP that goes before its entry point's redirection
- * @param guards that router's access middlewares other than address lists, sorted; empty too if the owner does not name them
+ * @param accessControl that router's access middlewares other than address lists, sorted; empty too if the owner does
+ *     not name them
  */
 public record OwnerRouter(
         int priority,
@@ -20,9 +21,9 @@ public record OwnerRouter(
         String tlsOptions,
         HeaderHopRequirements requirements,
         boolean beforeRedirect,
-        List<AccessMiddleware> guards) {
+        List<AccessMiddleware> accessControl) {
     public OwnerRouter {
-        guards = guards.stream().sorted().toList();
+        accessControl = accessControl.stream().sorted().toList();
     }
 
     public OwnerRouter(int priority, int highest, String tlsOptions, HeaderHopRequirements requirements) {
@@ -30,14 +31,14 @@ public record OwnerRouter(
     }
 
     OwnerRouter with(HeaderHopRequirements other, int otherHighest) {
-        return new OwnerRouter(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
+        return new OwnerRouter(priority, otherHighest, tlsOptions, other, beforeRedirect, accessControl);
     }
 
-    public OwnerRouter guardedBy(List<AccessMiddleware> others) {
+    public OwnerRouter withAccessControl(List<AccessMiddleware> others) {
         return new OwnerRouter(priority, highest, tlsOptions, requirements, beforeRedirect, others);
     }
 
     public OwnerRouter asBeforeRedirect() {
-        return new OwnerRouter(priority, highest, tlsOptions, requirements, true, guards);
+        return new OwnerRouter(priority, highest, tlsOptions, requirements, true, accessControl);
     }
 }

@@ -30,23 +30,23 @@ public record PeerTraefikUrlValidator(
      * Returns the host names to resolve before the nodes' reported edges can be compared with their configured
      * addresses.
      */
-    public static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> offers) {
+    public static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeRoutes> routesByNode) {
         PeerTraefikUrlValidator unresolved = new PeerTraefikUrlValidator(settings, registry, Map.of());
         Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));
         PeerList.of(settings, registry)
                 .forEach((node, url) -> NodeAddresses.hosts(node, url, registry).forEach(names::add));
-        offers.forEach((node, nodeOffers) -> {
-            edges(nodeOffers).map(url -> Endpoint.of(url).host()).forEach(names::add);
-            unresolved.foreign(node, nodeOffers).ifPresent(any -> names.add(node.value()));
+        routesByNode.forEach((node, nodeRoutes) -> {
+            edges(nodeRoutes).map(url -> Endpoint.of(url).host()).forEach(names::add);
+            unresolved.foreign(node, nodeRoutes).ifPresent(any -> names.add(node.value()));
         });
         names.removeIf(HostName::isAddress);
         return names;
     }
 
     /** Returns the routes, without those of peers whose edge is not at their own address. */
-    public Map<NodeName, NodeRoutes> accepted(Map<NodeName, NodeRoutes> offers) {
+    public Map<NodeName, NodeRoutes> accepted(Map<NodeName, NodeRoutes> routesByNode) {
         NodeName self = registry.nameOf(settings.node());
-        Map<NodeName, NodeRoutes> accepted = new TreeMap<>(offers);
+        Map<NodeName, NodeRoutes> accepted = new TreeMap<>(routesByNode);
         accepted.entrySet()
                 .removeIf(one -> !one.getKey().equals(self)
                         && foreign(one.getKey(), one.getValue()).isPresent());
@@ -57,8 +57,8 @@ public record PeerTraefikUrlValidator(
      * Returns one message for each node, including this one, that reports its Traefik at an address which is not that
      * node's own.
      */
-    public List<String> refusals(Map<NodeName, NodeRoutes> offers) {
-        return offers.entrySet().stream()
+    public List<String> refusals(Map<NodeName, NodeRoutes> routesByNode) {
+        return routesByNode.entrySet().stream()
                 .flatMap(one -> foreign(one.getKey(), one.getValue()).map(url -> refusal(one.getKey(), url)).stream())
                 .toList();
     }
@@ -70,8 +70,8 @@ public record PeerTraefikUrlValidator(
                 + ", or its address under nodes: in services.yaml";
     }
 
-    private Optional<URI> foreign(NodeName node, NodeRoutes nodeOffers) {
-        return edges(nodeOffers)
+    private Optional<URI> foreign(NodeName node, NodeRoutes nodeRoutes) {
+        return edges(nodeRoutes)
                 .filter(url -> !isOf(node, Endpoint.of(url).host()))
                 .findFirst();
     }
@@ -92,7 +92,7 @@ public record PeerTraefikUrlValidator(
         return Stream.concat(addresses, Stream.of(node.value())).distinct().toList();
     }
 
-    private static Stream<URI> edges(NodeRoutes nodeOffers) {
-        return Stream.concat(Stream.of(nodeOffers.edge()), nodeOffers.plainEdge().stream());
+    private static Stream<URI> edges(NodeRoutes nodeRoutes) {
+        return Stream.concat(Stream.of(nodeRoutes.edge()), nodeRoutes.plainEdge().stream());
     }
 }

@@ -35,7 +35,7 @@ public final class RouteJson {
     private static final String BEFORE_REDIRECT = "before_redirect";
 
     private static final String GUARDS = "guards";
-    private static final int MAX_GUARDS = 100;
+    private static final int MAX_ACCESS_MIDDLEWARES = 100;
     private static final int MAX_NAME = 300;
 
     private RouteJson() {}
@@ -68,21 +68,21 @@ public final class RouteJson {
         if (route.copyPolicy().isSaid()) {
             into.withObjectProperty("notes").put("copies", route.copyPolicy().word());
         }
-        if (route.guard() == AuthMiddlewarePresence.LOGIN) {
-            into.withObjectProperty("notes").put("guard", route.guard().word());
+        if (route.auth() == AuthMiddlewarePresence.LOGIN) {
+            into.withObjectProperty("notes").put("guard", route.auth().word());
         }
         if (route.variant(EntryPointScheme.HTTP)
                 .filter(OwnerRouter::beforeRedirect)
                 .isPresent()) {
             into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
         }
-        route.protection()
+        route.access()
                 .named()
-                .forEach(guard -> into.withObjectProperty("notes")
+                .forEach(middleware -> into.withObjectProperty("notes")
                         .withArrayProperty(GUARDS)
                         .addObject()
-                        .put("kind", guard.kind())
-                        .put("name", guard.name()));
+                        .put("kind", middleware.kind())
+                        .put("name", middleware.name()));
         ObjectNode variants = into.putObject("legs");
         route.variants().forEach((scheme, router) -> write(router, variants.putObject(scheme.word())));
     }
@@ -124,7 +124,7 @@ public final class RouteJson {
                     from.path("conditional").asBoolean()
                             ? Optional.empty()
                             : Optional.of(from.path("path").asText("/")),
-                    guard(from),
+                    auth(from),
                     from.path("http2").asBoolean(),
                     from.path("sticky").asBoolean(),
                     variants(from),
@@ -140,7 +140,7 @@ public final class RouteJson {
         }
     }
 
-    private static AuthMiddlewarePresence guard(JsonNode route) {
+    private static AuthMiddlewarePresence auth(JsonNode route) {
         if (!route.path("login").asBoolean()) {
             return AuthMiddlewarePresence.NONE;
         }
@@ -172,18 +172,18 @@ public final class RouteJson {
         }
         variants.keySet().stream()
                 .findFirst()
-                .ifPresent(
-                        main -> variants.computeIfPresent(main, (_, router) -> router.guardedBy(namedGuards(route))));
+                .ifPresent(main ->
+                        variants.computeIfPresent(main, (_, router) -> router.withAccessControl(accessControl(route))));
         variants.replaceAll((scheme, router) ->
                 closedIfUnknown(router, route, route.path("legs").path(scheme.word())));
         return variants;
     }
 
-    private static List<AccessMiddleware> namedGuards(JsonNode route) {
+    private static List<AccessMiddleware> accessControl(JsonNode route) {
         return route.path("notes")
                 .path(GUARDS)
                 .valueStream()
-                .limit(MAX_GUARDS)
+                .limit(MAX_ACCESS_MIDDLEWARES)
                 .map(one -> new AccessMiddleware(
                         PrintableText.line(one.path("kind").asText(), MAX_NAME),
                         PrintableText.line(one.path("name").asText(), MAX_NAME)))

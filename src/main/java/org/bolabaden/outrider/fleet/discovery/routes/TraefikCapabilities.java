@@ -16,26 +16,26 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
  * @param provable whether Outrider writes the routers with which other nodes test their connections to that Traefik
  * @param quiet whether that Traefik logs nothing for such a test, so that it can be repeated often
  * @param carries whether the node can pass requests on by the PROXY hop
- * @param wide the routers that take hosts which they do not name, such as a catch-all
+ * @param wildcards the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
  * @param entryPoints the entry points for clients
  * @param links which other nodes' edges the node does not reach directly
- * @param mark the hop secret of the node's requests; empty if its release sends none
+ * @param secret the hop secret of the node's requests; empty if its release sends none
  */
 public record TraefikCapabilities(
         boolean provable,
         boolean quiet,
         boolean carries,
-        List<WildcardRouter> wide,
+        List<WildcardRouter> wildcards,
         List<String> tlsOptions,
         Map<EntryPointScheme, OfEntryPoint> entryPoints,
         NodeLinkReport links,
-        Optional<HopSecret> mark,
+        Optional<HopSecret> secret,
         WildcardHostReport patterns,
         EntryPointSummary summary) {
 
     public TraefikCapabilities {
-        wide = List.copyOf(wide);
+        wildcards = List.copyOf(wildcards);
         tlsOptions = List.copyOf(tlsOptions);
         entryPoints = Collections.unmodifiableMap(new TreeMap<>(entryPoints));
     }
@@ -45,7 +45,7 @@ public record TraefikCapabilities(
             boolean provable,
             boolean quiet,
             boolean carries,
-            List<WildcardRouter> wide,
+            List<WildcardRouter> wildcards,
             List<String> tlsOptions,
             Map<EntryPointScheme, OfEntryPoint> entryPoints,
             NodeLinkReport links) {
@@ -53,7 +53,7 @@ public record TraefikCapabilities(
                 provable,
                 quiet,
                 carries,
-                wide,
+                wildcards,
                 tlsOptions,
                 entryPoints,
                 links,
@@ -64,22 +64,31 @@ public record TraefikCapabilities(
 
     public TraefikCapabilities with(NodeLinkReport other) {
         return new TraefikCapabilities(
-                provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark, patterns, summary);
+                provable, quiet, carries, wildcards, tlsOptions, entryPoints, other, secret, patterns, summary);
     }
 
     public TraefikCapabilities with(HopSecret own) {
         return new TraefikCapabilities(
-                provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns, summary);
+                provable,
+                quiet,
+                carries,
+                wildcards,
+                tlsOptions,
+                entryPoints,
+                links,
+                Optional.of(own),
+                patterns,
+                summary);
     }
 
     public TraefikCapabilities with(WildcardHostReport found) {
         return new TraefikCapabilities(
-                provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, found, summary);
+                provable, quiet, carries, wildcards, tlsOptions, entryPoints, links, secret, found, summary);
     }
 
     public TraefikCapabilities with(EntryPointSummary own) {
         return new TraefikCapabilities(
-                provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, patterns, own);
+                provable, quiet, carries, wildcards, tlsOptions, entryPoints, links, secret, patterns, own);
     }
 
     /**
@@ -87,7 +96,7 @@ public record TraefikCapabilities(
      *
      * @param trusted the address ranges whose X-Forwarded headers it believes
      * @param proxyTrusted the address ranges whose PROXY header it believes
-     * @param guards fingerprints of its middlewares that Outrider does not understand
+     * @param accessControl fingerprints of its middlewares that Outrider does not understand
      * @param refusedCharacters the keys of {@code encodedCharacters} that it has switched off
      * @param tlsOptions the name of the TLS options that it gives to routers without their own; empty if it gives them
      *     no TLS
@@ -95,7 +104,7 @@ public record TraefikCapabilities(
     public record OfEntryPoint(
             List<String> trusted,
             List<String> proxyTrusted,
-            List<String> guards,
+            List<String> accessControl,
             List<String> refusedCharacters,
             String tlsOptions) {
 
@@ -105,7 +114,7 @@ public record TraefikCapabilities(
         public OfEntryPoint {
             trusted = List.copyOf(trusted);
             proxyTrusted = List.copyOf(proxyTrusted);
-            guards = List.copyOf(guards);
+            accessControl = List.copyOf(accessControl);
             refusedCharacters = List.copyOf(refusedCharacters);
         }
     }

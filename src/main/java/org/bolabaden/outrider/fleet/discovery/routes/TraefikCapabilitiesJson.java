@@ -24,32 +24,38 @@ final class TraefikCapabilitiesJson {
 
     private TraefikCapabilitiesJson() {}
 
-    static void write(TraefikCapabilities facts, ObjectNode into) {
-        into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
-        facts.mark().ifPresent(mark -> into.put("mark", mark.secret()));
-        ArrayNode wide = into.putArray("wide_routers");
-        facts.wide()
-                .forEach(router -> wide.addObject()
+    static void write(TraefikCapabilities capabilities, ObjectNode into) {
+        into.put("provable", capabilities.provable())
+                .put("quiet", capabilities.quiet())
+                .put("carries", capabilities.carries());
+        capabilities.secret().ifPresent(secret -> into.put("mark", secret.secret()));
+        ArrayNode wildcards = into.putArray("wide_routers");
+        capabilities
+                .wildcards()
+                .forEach(router -> wildcards
+                        .addObject()
                         .put("router", router.router())
                         .put("rule", router.rule().map(Rule::text).orElse(""))
                         .put("priority", router.priority())
                         .put("scheme", router.scheme().word()));
-        facts.patterns()
+        capabilities
+                .patterns()
                 .unlisted()
                 .forEach(host -> into.withArrayProperty("unlisted_patterns").add(host.text()));
-        facts.patterns()
+        capabilities
+                .patterns()
                 .unserved()
                 .forEach(host -> into.withArrayProperty("unserved_hosts").add(host.text()));
-        write(facts.summary(), into);
-        facts.tlsOptions().forEach(into.putArray("tls_options")::add);
-        facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
+        write(capabilities.summary(), into);
+        capabilities.tlsOptions().forEach(into.putArray("tls_options")::add);
+        capabilities.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
         ObjectNode detours = into.putObject("detours");
-        facts.links().detours().forEach((node, via) -> detours.put(node.value(), via.value()));
-        facts.entryPoints().forEach((scheme, entryPoint) -> {
+        capabilities.links().detours().forEach((node, via) -> detours.put(node.value(), via.value()));
+        capabilities.entryPoints().forEach((scheme, entryPoint) -> {
             ObjectNode one = into.putObject(scheme.word()).put("tls_options", entryPoint.tlsOptions());
             entryPoint.trusted().forEach(one.putArray("trusted")::add);
             entryPoint.proxyTrusted().forEach(one.putArray("proxy_trusted")::add);
-            entryPoint.guards().forEach(one.putArray("guards")::add);
+            entryPoint.accessControl().forEach(one.putArray("guards")::add);
             entryPoint.refusedCharacters().forEach(one.putArray("refused_characters")::add);
         });
     }
@@ -65,7 +71,7 @@ final class TraefikCapabilitiesJson {
                     .put("definitions", port.definitions())
                     .put("settings", port.settings());
             port.middlewares().forEach(one.putArray("middlewares")::add);
-            port.guards().forEach(one.putArray("guards")::add);
+            port.accessControl().forEach(one.putArray("guards")::add);
         }
     }
 
@@ -104,7 +110,7 @@ final class TraefikCapabilitiesJson {
                 from.path("wide_routers")
                         .valueStream()
                         .limit(MAX)
-                        .map(TraefikCapabilitiesJson::wide)
+                        .map(TraefikCapabilitiesJson::wildcard)
                         .toList(),
                 names(from.path("tls_options")),
                 entryPoints,
@@ -139,7 +145,7 @@ final class TraefikCapabilitiesJson {
                                 one -> new NodeName(one.getValue().asText()))));
     }
 
-    private static WildcardRouter wide(JsonNode from) {
+    private static WildcardRouter wildcard(JsonNode from) {
         return new WildcardRouter(
                 from.path("router").asText(),
                 Optional.of(from.path("rule").asText())

@@ -25,9 +25,9 @@ public record WildcardRouter(String router, Optional<Rule> rule, int priority, E
     }
 
     /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
-    public Optional<NodeRoutes.HomeRouter> at(ClaimedHost host) {
+    public Optional<NodeRoutes.UnsharedRouter> at(ClaimedHost host) {
         return rule.map(known -> HostPatterns.restricted(known, host).map(Rule::text))
                 .orElse(Optional.of(""))
-                .map(taken -> new NodeRoutes.HomeRouter(host, priority, taken, Set.of(scheme)));
+                .map(taken -> new NodeRoutes.UnsharedRouter(host, priority, taken, Set.of(scheme)));
     }
 }

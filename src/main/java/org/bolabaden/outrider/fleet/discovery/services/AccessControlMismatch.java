@@ -11,9 +11,9 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Copies of an application whose access middlewares are of the same kinds, but have other names. One {@code forwardAuth} may
- * authenticate and the other only ban addresses, which Outrider cannot tell. The copies are copies, and the user is told.
- * Pure.
+ * Copies of an application whose access middlewares are of the same kinds, but have other names. One
+ * {@code forwardAuth} may authenticate and the other only ban addresses, which Outrider cannot tell. The copies are
+ * copies, and the user is told. Pure.
  */
 public record AccessControlMismatch(FleetWideRoute route) {
     private static final String REMEDY =
@@ -24,9 +24,9 @@ public record AccessControlMismatch(FleetWideRoute route) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && route.route().login() && !route.isGone())
                 .filter(route -> route.owners().values().stream()
-                                .map(NodeRoute::protection)
-                                .filter(RouteClaim.Guard::isNamed)
-                                .map(RouteClaim.Guard::named)
+                                .map(NodeRoute::access)
+                                .filter(RouteClaim.AccessControl::isNamed)
+                                .map(RouteClaim.AccessControl::named)
                                 .distinct()
                                 .count()
                         > 1)
@@ -35,9 +35,9 @@ public record AccessControlMismatch(FleetWideRoute route) {
 
     /** Returns a warning for each route that has such copies now, and did not have them before. */
     public static Stream<Event> events(List<FleetWideRoute> before, List<FleetWideRoute> now) {
-        List<String> told = among(before).map(AccessControlMismatch::what).toList();
+        List<String> reported = among(before).map(AccessControlMismatch::what).toList();
         return among(now)
-                .filter(one -> !told.contains(one.what()))
+                .filter(one -> !reported.contains(one.what()))
                 .map(one -> Event.warn("route_guards_differ")
                         .service(one.route.name())
                         .reason(one.what() + ". " + REMEDY));
@@ -56,7 +56,7 @@ public record AccessControlMismatch(FleetWideRoute route) {
     private String what() {
         return route.owners().entrySet().stream()
                 .map(copy -> copy.getKey() + " has " + route.route().host()
-                        + copy.getValue().protection().description())
+                        + copy.getValue().access().description())
                 .collect(Collectors.joining(
                         "; ",
                         "",

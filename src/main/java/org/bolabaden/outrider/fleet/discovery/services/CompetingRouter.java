@@ -35,7 +35,7 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
 
     /** Returns all routers for one host at one entry point, as this node sees them. */
     static List<CompetingRouter> of(NodeName self, EntryPointScheme scheme, FleetRoutersForHostName host) {
-        List<NodeRoutes.HomeRouter> refused =
+        List<NodeRoutes.UnsharedRouter> refused =
                 new PeerOnlyRouterDenyRules(self, host).refused(scheme).toList();
         Stream<CompetingRouter> routes = host.routes().entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
@@ -46,10 +46,10 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
                                         kind(route, node.getKey().equals(self))))));
         return Stream.of(
                         routes,
-                        of(host.homeOf(self).stream(), scheme, Kind.HOME),
-                        of(host.wide().stream(), scheme, Kind.WIDE),
+                        of(host.localOnlyOf(self).stream(), scheme, Kind.HOME),
+                        of(host.wildcards().stream(), scheme, Kind.WIDE),
                         of(refused.stream(), scheme, Kind.STAND_IN),
-                        of(host.allHome(), scheme, Kind.NONE))
+                        of(host.allLocalOnly(), scheme, Kind.NONE))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -59,7 +59,7 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
     }
 
     private static Stream<CompetingRouter> of(
-            Stream<NodeRoutes.HomeRouter> routers, EntryPointScheme scheme, Kind kind) {
+            Stream<NodeRoutes.UnsharedRouter> routers, EntryPointScheme scheme, Kind kind) {
         return routers.filter(router -> router.schemes().contains(scheme))
                 .map(router -> new CompetingRouter(router.rule(), router.priority(), kind));
     }

@@ -34,27 +34,27 @@ public record DiscoveredBackend(
     private static Stream<DiscoveredBackend> of(
             Backend backend, FleetWideRoute route, Map<String, RouteContainer> containers) {
         return Stream.ofNullable(route.owners().get(backend.node()))
-                .map(offered -> new DiscoveredBackend(
+                .map(own -> new DiscoveredBackend(
                         backend,
-                        offered.key(),
+                        own.key(),
                         route.owners().size() > 1,
-                        offered.gone().isPresent(),
-                        backend.local() ? Optional.ofNullable(containers.get(offered.key())) : Optional.empty()));
+                        own.gone().isPresent(),
+                        backend.local() ? Optional.ofNullable(containers.get(own.key())) : Optional.empty()));
     }
 
     /** Returns true if services.yaml has no check for it, so that cheaper checks may stand in for its requests. */
     public boolean hasDefaultCheck() {
-        return isWatched(backend);
+        return hasDefaultCheck(backend);
     }
 
-    static boolean isWatched(Backend backend) {
+    static boolean hasDefaultCheck(Backend backend) {
         return backend.check().schedule().maxWait().isPresent();
     }
 
     /**
      * Returns false if its check only connects to the owner's Traefik, since no request may or can reach the container.
      */
-    public boolean isAsked() {
+    public boolean isProbed() {
         return !(backend.check() instanceof HealthCheckDefinition.Tls
                 || backend.check() instanceof HealthCheckDefinition.Tcp);
     }

@@ -47,26 +47,26 @@ public record DiscoveredServicesMergeResult(
     /**
      * Discovery's knowledge of the fleet.
      *
-     * @param offers the routes of each node
+     * @param routesByNode the routes of each node
      * @param containers this node's containers, by the keys of their routes
-     * @param authorities the certificates of {@code discovery.ca_file}
+     * @param caCertificates the certificates of {@code discovery.ca_file}
      * @param nodes which nodes are dead or renamed
      */
     public record Input(
-            Map<NodeName, NodeRoutes> offers,
+            Map<NodeName, NodeRoutes> routesByNode,
             Map<String, RouteContainer> containers,
             HopProbeSnapshot hops,
-            String authorities,
+            String caCertificates,
             AbsentNodes nodes) {}
 
     /**
      * Adds a service for each shared route to the registry. Pure.
      *
-     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     * @param registry the registry of services.yaml, with the services of Outrider's own labels
      */
     public static DiscoveredServicesMergeResult of(
-            NodeSettings settings, Registry files, Input input, HopChoices hops, RouteServices services) {
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(files, input.nodes());
+            NodeSettings settings, Registry registry, Input input, HopChoices hops, RouteServices services) {
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(registry, input.nodes());
         FleetWideRoutes all = services.all;
         RejectedHostClaimHandler refused = services.refused;
         Map<ClaimedHost, FleetRoutersForHostName> hosts = services.hosts;
@@ -85,8 +85,8 @@ public record DiscoveredServicesMergeResult(
             });
         }
         Stream<HopConfig.Closed> shadows = hosts.entrySet().stream()
-                .filter(host -> !host.getValue().home().isEmpty()
-                        && owners.isLeftToLabels(host.getKey().text()))
+                .filter(host -> !host.getValue().localOnly().isEmpty()
+                        && rules.isLeftToLabels(host.getKey().text()))
                 .flatMap(host -> new PeerOnlyRouterDenyRules(hops.self(), host.getValue()).closed());
         List<HopConfig.Closed> closed = distinct(Stream.concat(
                         unserved.stream()
@@ -99,10 +99,10 @@ public record DiscoveredServicesMergeResult(
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
-        HopConfig hopConfig = forwarding(settings, hops, closed, input)
-                .withWaysBack(new SpilloverRoutes(settings, hops, input.containers()).of(routes, discovered));
+        HopConfig hopConfig = hopConfig(settings, hops, closed, input)
+                .withReturnPaths(new SpilloverRoutes(settings, hops, input.containers()).of(routes, discovered));
         return new DiscoveredServicesMergeResult(
-                routes, unserved, all.refused(), with(files, discovered, services, hopConfig));
+                routes, unserved, all.refused(), with(registry, discovered, services, hopConfig));
     }
 
     /**
@@ -114,7 +114,7 @@ public record DiscoveredServicesMergeResult(
                 || all.routes().stream()
                         .map(FleetWideRoute::route)
                         .noneMatch(route -> route.rule().equals(requests.rule())
-                                && route.protection().equals(RouteClaim.Guard.NONE));
+                                && route.access().equals(RouteClaim.AccessControl.NONE));
     }
 
     /**
@@ -127,7 +127,7 @@ public record DiscoveredServicesMergeResult(
             return closed;
         }
         List<String> defined = hops.own()
-                .flatMap(NodeRoutes::facts)
+                .flatMap(NodeRoutes::capabilities)
                 .map(TraefikCapabilities::tlsOptions)
                 .orElse(List.of());
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
@@ -147,13 +147,13 @@ public record DiscoveredServicesMergeResult(
         return List.copyOf(first.values());
     }
 
-    private static HopConfig forwarding(
+    private static HopConfig hopConfig(
             NodeSettings settings, HopChoices hops, List<HopConfig.Closed> closed, Input input) {
         List<HopConfig.Target> targets = hops.targets();
         Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
         return new HopConfig(
-                listening.map(desired -> new HopConfig.Listener(
-                        desired.hopBind(),
+                listening.map(discovery -> new HopConfig.Listener(
+                        discovery.hopBind(),
                         input.hops().key(),
                         NodeCaCertificates.copy(settings),
                         hops.nodes().ofAll(),
@@ -162,28 +162,28 @@ public record DiscoveredServicesMergeResult(
                         new HaproxyToLocalTraefikHop(hops).proven())),
                 closed,
                 hops.nodes().ofPeers(),
-                input.authorities(),
+                input.caCertificates(),
                 hops.own().map(NodeRoutes::entryPoints).orElse(TraefikEntryPointNames.UNKNOWN),
-                hops.marks());
+                hops.secrets());
     }
 
     private static Registry with(
-            Registry files, Map<ServiceName, Service> discovered, RouteServices services, HopConfig hopConfig) {
+            Registry registry, Map<ServiceName, Service> discovered, RouteServices services, HopConfig hopConfig) {
         if (discovered.isEmpty()
                 && hopConfig.listener().isEmpty()
                 && hopConfig.closed().isEmpty()) {
-            return files;
+            return registry;
         }
         Map<ServiceName, Service> all = new LinkedHashMap<>();
-        files.services().values().stream()
+        registry.services().values().stream()
                 .filter(service -> service.section() == RegistrySection.HTTP)
                 .forEach(service -> all.put(service.name(), service));
         all.putAll(discovered);
-        files.services().forEach(all::putIfAbsent);
-        int mark = services.planned().stream()
+        registry.services().forEach(all::putIfAbsent);
+        int fingerprint = services.planned().stream()
                 .filter(planned -> planned.service().isPresent())
                 .mapToInt(RouteServices.Planned::fingerprint)
                 .reduce(hopConfig.toString().hashCode(), (before, next) -> 31 * before + next);
-        return files.with(all, Integer.toHexString(mark)).with(hopConfig);
+        return registry.with(all, Integer.toHexString(fingerprint)).with(hopConfig);
     }
 }

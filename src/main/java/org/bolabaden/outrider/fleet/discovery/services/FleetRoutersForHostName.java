@@ -21,19 +21,19 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * The routers that all nodes report for one host.
  *
  * @param routes the routes that each node shares, including those that went lately
- * @param home the routers that each node does not share
- * @param wide this node's {@link WildcardRouter}s, restricted to the host
+ * @param localOnly the routers that each node does not share
+ * @param wildcards this node's {@link WildcardRouter}s, restricted to the host
  */
 record FleetRoutersForHostName(
         Map<NodeName, List<NodeRoute>> routes,
-        Map<NodeName, List<NodeRoutes.HomeRouter>> home,
-        List<NodeRoutes.HomeRouter> wide) {
+        Map<NodeName, List<NodeRoutes.UnsharedRouter>> localOnly,
+        List<NodeRoutes.UnsharedRouter> wildcards) {
 
     /** Groups the nodes' routes by host. */
-    static Map<ClaimedHost, FleetRoutersForHostName> byHost(NodeName self, Map<NodeName, NodeRoutes> offers) {
-        List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
-                .flatMap(NodeRoutes::facts)
-                .map(TraefikCapabilities::wide)
+    static Map<ClaimedHost, FleetRoutersForHostName> byHost(NodeName self, Map<NodeName, NodeRoutes> routesByNode) {
+        List<WildcardRouter> wildcards = Optional.ofNullable(routesByNode.get(self))
+                .flatMap(NodeRoutes::capabilities)
+                .map(TraefikCapabilities::wildcards)
                 .orElse(List.of());
         Map<ClaimedHost, FleetRoutersForHostName> all = new TreeMap<>();
         Function<ClaimedHost, FleetRoutersForHostName> of = host -> all.computeIfAbsent(
@@ -41,21 +41,21 @@ record FleetRoutersForHostName(
                 first -> new FleetRoutersForHostName(
                         new TreeMap<>(),
                         new TreeMap<>(),
-                        wide.stream()
+                        wildcards.stream()
                                 .flatMap(router -> router.at(host).stream())
                                 .toList()));
-        offers.forEach((node, nodeOffers) -> {
-            nodeOffers
+        routesByNode.forEach((node, nodeRoutes) -> {
+            nodeRoutes
                     .routes()
                     .forEach(route -> of.apply(route.host())
                             .routes
                             .computeIfAbsent(node, first -> new ArrayList<>())
                             .add(route));
-            nodeOffers.home().stream()
+            nodeRoutes.localOnly().stream()
                     .filter(router ->
-                            node.equals(self) || !isCatchAllOfBoth(router, nodeOffers, of.apply(router.host())))
+                            node.equals(self) || !isCatchAllOfBoth(router, nodeRoutes, of.apply(router.host())))
                     .forEach(router -> of.apply(router.host())
-                            .home
+                            .localOnly
                             .computeIfAbsent(node, first -> new ArrayList<>())
                             .add(router));
         });
@@ -67,13 +67,13 @@ record FleetRoutersForHostName(
      * Priorities are not compared: they differ if they come from rules with the nodes' names in them.
      */
     private static boolean isCatchAllOfBoth(
-            NodeRoutes.HomeRouter router, NodeRoutes nodeOffers, FleetRoutersForHostName host) {
-        return host.wide.stream()
+            NodeRoutes.UnsharedRouter router, NodeRoutes nodeRoutes, FleetRoutersForHostName host) {
+        return host.wildcards.stream()
                         .anyMatch(own -> own.rule().equals(router.rule())
                                 && own.schemes().equals(router.schemes()))
-                && nodeOffers.facts().stream()
-                        .flatMap(facts -> facts.wide().stream())
-                        .anyMatch(wide -> wide.at(router.host()).equals(Optional.of(router)));
+                && nodeRoutes.capabilities().stream()
+                        .flatMap(capabilities -> capabilities.wildcards().stream())
+                        .anyMatch(wildcard -> wildcard.at(router.host()).equals(Optional.of(router)));
     }
 
     /** Returns a copy without that node's routes for that rule. */
@@ -85,7 +85,7 @@ record FleetRoutersForHostName(
                         .filter(route -> !route.rule().equals(rule))
                         .toList());
         others.values().removeIf(List::isEmpty);
-        return new FleetRoutersForHostName(others, home, wide);
+        return new FleetRoutersForHostName(others, localOnly, wildcards);
     }
 
     /**
@@ -98,11 +98,11 @@ record FleetRoutersForHostName(
                                 .filter(route -> route.gone().isEmpty())
                                 .flatMap(route -> route.variant(EntryPointScheme.HTTPS).stream())
                                 .map(OwnerRouter::tlsOptions),
-                        allHome().filter(TcpRouterHosts::servesHttps).map(NodeRoutes.HomeRouter::tlsOptions))
+                        allLocalOnly().filter(TcpRouterHosts::servesHttps).map(NodeRoutes.UnsharedRouter::tlsOptions))
                 .distinct()
                 .toList();
         boolean namedHere = routesOf(self).stream().anyMatch(TcpRouterHosts::servesHttps)
-                || homeOf(self).stream().anyMatch(TcpRouterHosts::servesHttps);
+                || localOnlyOf(self).stream().anyMatch(TcpRouterHosts::servesHttps);
         return namedHere || options.size() != 1 || options.contains(TlsOptions.DEFAULT) || options.contains("")
                 ? Optional.empty()
                 : Optional.of(options.getFirst());
@@ -112,15 +112,15 @@ record FleetRoutersForHostName(
         return routes.getOrDefault(node, List.of());
     }
 
-    List<NodeRoutes.HomeRouter> homeOf(NodeName node) {
-        return home.getOrDefault(node, List.of());
+    List<NodeRoutes.UnsharedRouter> localOnlyOf(NodeName node) {
+        return localOnly.getOrDefault(node, List.of());
     }
 
     Stream<NodeRoute> allRoutes() {
         return routes.values().stream().flatMap(List::stream);
     }
 
-    Stream<NodeRoutes.HomeRouter> allHome() {
-        return home.values().stream().flatMap(List::stream);
+    Stream<NodeRoutes.UnsharedRouter> allLocalOnly() {
+        return localOnly.values().stream().flatMap(List::stream);
     }
 }

@@ -46,12 +46,12 @@ record FleetWideRouteServiceBuilder(
         FleetRoutersForHostName host) {
 
     Service of(FleetWideRoute route, List<HopRouterSettings> variants) {
-        DiscoveredHostnameSettings desired = rules.of(route.route().host().text());
+        DiscoveredHostnameSettings hostSettings = rules.of(route.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         route.owners().forEach((node, own) -> {
             if (node.equals(hops.self())
                     || variants.stream().anyMatch(router -> router.edges().containsKey(node))) {
-                Backend backend = backend(route.name(), node, own, desired);
+                Backend backend = backend(route.name(), node, own, hostSettings);
                 // If one owner is reached through another owner, both backends have the relaying node's address. Keep
                 // the relaying node's backend: it serves from its own copy, and forwards what it cannot serve.
                 backends.merge(
@@ -65,63 +65,65 @@ record FleetWideRouteServiceBuilder(
                 RegistrySection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
-                desired.balance(),
+                hostSettings.balance(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                desired.maintenance(),
+                hostSettings.maintenance(),
                 List.copyOf(backends.values()),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                Optional.of(route(route, variants, desired)));
+                Optional.of(route(route, variants, hostSettings)));
     }
 
-    private Backend backend(ServiceName name, NodeName node, NodeRoute own, DiscoveredHostnameSettings desired) {
-        NodeRoutes nodeOffers = Objects.requireNonNull(hops.offers().get(node));
-        String asked = askedName(own, desired);
+    private Backend backend(ServiceName name, NodeName node, NodeRoute own, DiscoveredHostnameSettings hostSettings) {
+        NodeRoutes nodeRoutes = Objects.requireNonNull(hops.routesByNode().get(node));
+        String probeHost = probeHost(own, hostSettings);
         boolean here = node.equals(hops.self());
-        HealthCheckInterception interception = new HealthCheckInterception(hops, host, node, own, asked);
+        HealthCheckInterception interception = new HealthCheckInterception(hops, host, node, own, probeHost);
         Backend through = DiscoveredServiceBackendFactory.of(
-                new DiscoveredServiceBackendFactory.Asked(
+                new DiscoveredServiceBackendFactory.ProbeRequest(
                         name,
-                        asked,
+                        probeHost,
                         own.path()
                                 .filter(path -> own.whole()
-                                        || !Rule.asWritten(own.rule()).isExactPath(asked, path))
+                                        || !Rule.asWritten(own.rule()).isExactPath(probeHost, path))
                                 .filter(path -> !interception.isPossibleAt(path)),
                         own.variant(own.mainScheme())
                                 .orElseThrow()
                                 .requirements()
-                                .terms(),
+                                .clientIp(),
                         own.login(),
-                        own.host().isPattern() && asked.equals(own.askedName()),
-                        desired.check()
+                        own.host().isPattern() && probeHost.equals(own.probeHost()),
+                        hostSettings
+                                .check()
                                 .filter(check -> own.path().isPresent()
                                         && takes(own, check.request().path()))
                                 .filter(check -> !interception.isPossibleAt(requestedPath(own, check))),
                         hops.detour(node).isPresent(),
-                        hops.ownMark()),
+                        hops.ownSecret()),
                 node,
                 here,
-                hops.edge(new NodeEntryPoint(node, own.mainScheme())).orElse(nodeOffers.edge()),
+                hops.edge(new NodeEntryPoint(node, own.mainScheme())).orElse(nodeRoutes.edge()),
                 settings.discovery().flatMap(DiscoverySettings::caFile),
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))
-                .filter(container -> here && container.login() && !DiscoveredBackend.isWatched(through))
+                .filter(container -> here && container.login() && !DiscoveredBackend.hasDefaultCheck(through))
                 .flatMap(RouteContainer::address)
-                .map(port -> DiscoveredServiceBackendFactory.asking(through, port))
+                .map(port -> DiscoveredServiceBackendFactory.withContainerCheck(through, port))
                 .orElse(through);
     }
 
     /** The check in services.yaml may give a pattern a name that its application knows. */
-    private static String askedName(NodeRoute route, DiscoveredHostnameSettings desired) {
-        return desired.check()
+    private static String probeHost(NodeRoute route, DiscoveredHostnameSettings hostSettings) {
+        return hostSettings
+                .check()
                 .flatMap(check -> check.request().host())
                 .filter(name -> route.host().covers(name)
                         && HostName.isValid(name)
                         && Rule.asWritten(route.rule()).mayTake(name))
-                .orElseGet(route::askedName);
+                .orElseGet(route::probeHost);
     }
 
     /** A check that accepts any status only sets the schedule. */
@@ -132,19 +134,19 @@ record FleetWideRouteServiceBuilder(
     }
 
     private static boolean takes(NodeRoute route, String path) {
-        return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
+        return Rule.asWritten(route.rule()).match(route.probeHost(), path.replaceFirst("[?].*", "")) != Rule.Match.NO;
     }
 
     private DiscoveredRoute route(
-            FleetWideRoute route, List<HopRouterSettings> variants, DiscoveredHostnameSettings desired) {
+            FleetWideRoute route, List<HopRouterSettings> variants, DiscoveredHostnameSettings hostSettings) {
         NodeRoute first = route.route();
         return new DiscoveredRoute(
                 first.router(),
                 first.rule(),
                 first.host(),
-                askedName(first, desired),
+                probeHost(first, hostSettings),
                 first.path().orElse("/"),
-                first.guard(),
+                first.auth(),
                 first.http2(),
                 first.sticky(),
                 variants,
@@ -152,6 +154,6 @@ record FleetWideRouteServiceBuilder(
                 route.since(),
                 route.contesting(),
                 route.copyPolicy(),
-                hops.ownMark());
+                hops.ownSecret());
     }
 }

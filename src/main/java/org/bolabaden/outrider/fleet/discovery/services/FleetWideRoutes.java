@@ -38,44 +38,45 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     /**
      * Names the routes that have won their hosts.
      *
-     * @param offered the route behind each claim by Traefik's labels
+     * @param routesByClaim the route behind each claim by Traefik's labels
      * @param owners the result of the contest between both kinds of label
-     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     * @param registry the registry of services.yaml, with the services of Outrider's own labels
      */
-    public static FleetWideRoutes of(Map<RouteClaim, NodeRoute> offered, HostNameOwnership owners, Registry files) {
+    public static FleetWideRoutes of(
+            Map<RouteClaim, NodeRoute> routesByClaim, HostNameOwnership owners, Registry registry) {
         HostNameOwnership ownership = owners.ofTraefik();
         Map<ClaimedHost, List<RejectedHostNameClaim>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
-        Map<ClaimedHost, CopyPolicy> copies = copies(ownership);
-        Set<ServiceName> taken = new HashSet<>(files.services().keySet());
+        Map<ClaimedHost, CopyPolicy> copyPolicies = copyPolicies(ownership);
+        Set<ServiceName> taken = new HashSet<>(registry.services().keySet());
         List<FleetWideRoute> routes = new ArrayList<>();
-        for (List<RouteClaim> otherCopies : oldestFirst(ownership)) {
-            ClaimedHost host = otherCopies.getFirst().host();
-            ServiceName name = name(offer(oldest(otherCopies), offered), taken);
+        for (List<RouteClaim> copies : oldestFirst(ownership)) {
+            ClaimedHost host = copies.getFirst().host();
+            ServiceName name = name(routeOf(oldest(copies), routesByClaim), taken);
             taken.add(name);
-            CopyPolicy said = Objects.requireNonNull(copies.get(host));
+            CopyPolicy copyPolicy = Objects.requireNonNull(copyPolicies.get(host));
             routes.add(new FleetWideRoute(
                     name,
-                    byNode(otherCopies, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
-                    byNode(apart(otherCopies, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
+                    byNode(copies, routesByClaim, copyPolicy.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
+                    byNode(apart(copies, refused.getOrDefault(host, List.of())), routesByClaim, new TreeMap<>()),
                     refused.getOrDefault(host, List.of()).stream()
                                     .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
-                                            && refusal.claim().hasRuleOf(otherCopies.getFirst()))
-                            ? otherCopies.stream().map(RouteClaim::node).toList()
-                            : files.discovery().of(host.text()).nodes(),
-                    said));
+                                            && refusal.claim().hasRuleOf(copies.getFirst()))
+                            ? copies.stream().map(RouteClaim::node).toList()
+                            : registry.discovery().of(host.text()).nodes(),
+                    copyPolicy));
         }
         routes.sort(Comparator.comparing(FleetWideRoute::name));
         return new FleetWideRoutes(List.copyOf(routes), ownership.refused());
     }
 
     /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
-    private static Map<ClaimedHost, CopyPolicy> copies(HostNameOwnership ownership) {
-        Map<ClaimedHost, CopyPolicy> copies = new HashMap<>();
+    private static Map<ClaimedHost, CopyPolicy> copyPolicies(HostNameOwnership ownership) {
+        Map<ClaimedHost, CopyPolicy> copyPolicies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
-                .forEach(claim -> copies.merge(claim.host(), claim.copyPolicy(), CopyPolicy::stricter));
-        return copies;
+                .forEach(claim -> copyPolicies.merge(claim.host(), claim.copyPolicy(), CopyPolicy::stricter));
+        return copyPolicies;
     }
 
     /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
@@ -103,20 +104,20 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
     }
 
     private static Map<NodeName, NodeRoute> byNode(
-            List<RouteClaim> claims, Map<RouteClaim, NodeRoute> offered, Map<NodeName, NodeRoute> into) {
-        claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
+            List<RouteClaim> claims, Map<RouteClaim, NodeRoute> routesByClaim, Map<NodeName, NodeRoute> into) {
+        claims.forEach(claim -> into.putIfAbsent(claim.node(), routeOf(claim, routesByClaim)));
         return into;
     }
 
     /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
-    private static NodeRoute offer(RouteClaim claim, Map<RouteClaim, NodeRoute> offered) {
-        NodeRoute whole = offered.get(claim);
+    private static NodeRoute routeOf(RouteClaim claim, Map<RouteClaim, NodeRoute> routesByClaim) {
+        NodeRoute whole = routesByClaim.get(claim);
         if (whole != null) {
             return whole;
         }
         EntryPointScheme scheme =
                 claim.requests().priorities().keySet().iterator().next();
-        return offered.entrySet().stream()
+        return routesByClaim.entrySet().stream()
                 .filter(one -> one.getKey().host().equals(claim.host())
                         && one.getKey().at(scheme).equals(claim))
                 .map(one -> one.getValue().at(scheme))

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
 import org.bolabaden.outrider.fleet.traefik.model.HealthCheckRuleMatcher;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -23,21 +23,21 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * port. So the result does not depend on the node that asks.
  *
  * @param route the route as the owner reports it
- * @param askedName the host name in the check's request
+ * @param probeHost the host name in the check's request
  */
 record HealthCheckInterception(
-        HopChoices hops, FleetRoutersForHostName host, NodeName owner, NodeRoute route, String askedName) {
+        HopChoices hops, FleetRoutersForHostName host, NodeName owner, NodeRoute route, String probeHost) {
 
     // A Traefik sees its own node's checks come from one of these, unless they come from the node's address.
     private static final List<String> LOOPBACK_AND_DOCKER = List.of("127.0.0.1", "::1", "172.16.0.0/12");
 
     /** A router that leaves the route no request does not count: the check then fares as all clients do. */
     boolean isPossibleAt(String path) {
-        HealthCheckRuleMatcher check = new HealthCheckRuleMatcher(askedName, path, this::mayHaveNode);
-        return Stream.concat(namingRules(), wildcardRules(check))
+        HealthCheckRuleMatcher matcher = new HealthCheckRuleMatcher(probeHost, path, this::mayHaveNode);
+        return Stream.concat(namingRules(), wildcardRules(matcher))
                 .filter(rule -> !rule.isEmpty() && !rule.equals(route.rule()))
                 .map(Rule::asWritten)
-                .anyMatch(rival -> check.answer(rival) != Rule.Answer.NO && leavesRequests(rival));
+                .anyMatch(rival -> matcher.match(rival) != Rule.Match.NO && leavesRequests(rival));
     }
 
     /** Returns the rules of all nodes' routers for the host that may outrank the route, and lead elsewhere. */
@@ -52,9 +52,9 @@ record HealthCheckInterception(
                         .filter(router -> mayOutrank(router.priority()))
                         .isPresent())
                 .map(NodeRoute::rule);
-        Stream<String> localOnly = host.allHome()
+        Stream<String> localOnly = host.allLocalOnly()
                 .filter(router -> router.schemes().contains(scheme()) && mayOutrank(router.priority()))
-                .map(HomeRouter::rule);
+                .map(UnsharedRouter::rule);
         return Stream.concat(shared, localOnly);
     }
 
@@ -63,7 +63,7 @@ record HealthCheckInterception(
         return other.gone().isEmpty()
                 && other.service().equals(route.service())
                 && other.variant(scheme())
-                        .filter(router -> !router.requirements().terms().matter())
+                        .filter(router -> !router.requirements().clientIp().matter())
                         .isPresent();
     }
 
@@ -71,26 +71,26 @@ record HealthCheckInterception(
      * Returns the same of the routers that do not name the host: the owner's, and those of a node that shares a pattern
      * for it.
      */
-    private Stream<String> wildcardRules(HealthCheckRuleMatcher check) {
-        return hops.offers().entrySet().stream()
-                .flatMap(node -> node.getValue().wide().stream()
+    private Stream<String> wildcardRules(HealthCheckRuleMatcher matcher) {
+        return hops.routesByNode().entrySet().stream()
+                .flatMap(node -> node.getValue().wildcards().stream()
                         .filter(router -> router.scheme() == scheme() && mayOutrank(router.priority()))
                         .filter(router -> router.rule()
-                                .filter(rule -> check.answer(rule) != Rule.Answer.NO)
+                                .filter(rule -> matcher.match(rule) != Rule.Match.NO)
                                 .isPresent())
                         .filter(_ -> node.getKey().equals(owner) || sharesPattern(node.getValue())))
                 .flatMap(router -> router.at(route.host()).stream())
-                .map(HomeRouter::rule);
+                .map(UnsharedRouter::rule);
     }
 
     private boolean sharesPattern(NodeRoutes node) {
         return node.routes().stream()
-                .anyMatch(other -> other.host().isPattern() && other.host().covers(askedName));
+                .anyMatch(other -> other.host().isPattern() && other.host().covers(probeHost));
     }
 
     private boolean leavesRequests(Rule rival) {
         return new Rule.All(List.of(Rule.asWritten(route.rule()), new Rule.Not(rival)))
-                .examplePath(askedName)
+                .examplePath(probeHost)
                 .isPresent();
     }
 

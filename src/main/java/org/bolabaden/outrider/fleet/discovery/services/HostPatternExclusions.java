@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReservation
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -34,31 +34,34 @@ import org.bolabaden.outrider.support.names.HostName;
 /**
  * Finds the requests below a pattern of hosts that this node must not give to the pattern. Pure.
  *
- * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is protected, local
- * only, refused, stopped, passed through or written in services.yaml. They then fare as they would if the pattern were
- * not shared.
+ * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is protected,
+ * local only, refused, stopped, passed through or written in services.yaml. They then fare as they would if the pattern
+ * were not shared.
  *
- * @param files the registry of services.yaml, with the services of Outrider's own labels
- * @param wide each node's routers that take hosts without naming them
+ * @param registry the registry of services.yaml, with the services of Outrider's own labels
+ * @param wildcards each node's routers that take hosts without naming them
  */
 record HostPatternExclusions(
         NodeName self,
-        Map<NodeName, NodeRoutes> offers,
-        Registry files,
+        Map<NodeName, NodeRoutes> routesByNode,
+        Registry registry,
         List<RejectedHostNameClaim> refused,
-        Map<NodeName, List<WildcardRouterPatterns>> wide) {
+        Map<NodeName, List<WildcardRouterPatterns>> wildcards) {
 
     // Traefik compiles each matcher anew at every change, so names share one.
     private static final int NAMES_IN_A_MATCHER = 50;
 
     HostPatternExclusions(
-            NodeName self, Map<NodeName, NodeRoutes> offers, Registry files, List<RejectedHostNameClaim> refused) {
+            NodeName self,
+            Map<NodeName, NodeRoutes> routesByNode,
+            Registry registry,
+            List<RejectedHostNameClaim> refused) {
         this(
                 self,
-                offers,
-                files,
+                routesByNode,
+                registry,
                 refused,
-                offers.entrySet().stream()
+                routesByNode.entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, node -> WildcardRouterPatterns.of(node.getValue()))));
     }
@@ -79,14 +82,14 @@ record HostPatternExclusions(
     List<String> justAbove(Ranked router) {
         return texts(
                 router,
-                () -> offers.keySet().stream()
+                () -> routesByNode.keySet().stream()
                         .flatMap(node -> Stream.concat(
                                 routesBelow(node, router)
                                         .filter(route ->
                                                 isServed(node, route) && isNear(priority(route, router), router))
                                         .map(route -> Rule.asWritten(route.rule())),
-                                homeBelow(node, router)
-                                        .filter(home -> node.equals(self) && isNear(home.priority(), router))
+                                localOnlyBelow(node, router)
+                                        .filter(localOnly -> node.equals(self) && isNear(localOnly.priority(), router))
                                         .map(HostPatternExclusions::ruleOf))));
     }
 
@@ -95,7 +98,8 @@ record HostPatternExclusions(
         return texts(
                 router,
                 () -> Stream.concat(
-                        offers.keySet().stream().flatMap(node -> ofNode(node, router)), written(router.pattern())));
+                        routesByNode.keySet().stream().flatMap(node -> ofNode(node, router)),
+                        written(router.pattern())));
     }
 
     private static List<String> texts(Ranked router, Supplier<Stream<Rule>> found) {
@@ -139,15 +143,15 @@ record HostPatternExclusions(
     }
 
     private Stream<Rule> ofNode(NodeName node, Ranked router) {
-        NodeRoutes routes = Objects.requireNonNull(offers.get(node));
+        NodeRoutes routes = Objects.requireNonNull(routesByNode.get(node));
         ClaimedHost pattern = router.pattern();
         return Stream.of(
                         routesBelow(node, router)
                                 .filter(route -> isWithheld(node, route, router))
                                 .map(route -> Rule.asWritten(route.rule())),
-                        homeBelow(node, router)
-                                .filter(home -> !(node.equals(self) && isNear(home.priority(), router)))
-                                .filter(home -> !isLowerCatchAll(routes, home, router))
+                        localOnlyBelow(node, router)
+                                .filter(localOnly -> !(node.equals(self) && isNear(localOnly.priority(), router)))
+                                .filter(localOnly -> !isLowerCatchAll(routes, localOnly, router))
                                 .map(HostPatternExclusions::ruleOf),
                         routes.patterns().unserved().stream()
                                 .filter(host -> !host.equals(pattern) && pattern.covers(host.text()))
@@ -155,21 +159,21 @@ record HostPatternExclusions(
                                         !isServed(HostPatterns.matcher(host).text()))
                                 .map(HostPatterns::matcher),
                         router.scheme() == EntryPointScheme.HTTPS ? withoutOurTls(routes) : Stream.<Rule>empty(),
-                        stayingAtHome(node, router))
+                        stayingLocal(node, router))
                 .flatMap(Function.identity());
     }
 
     private Stream<NodeRoute> routesBelow(NodeName node, Ranked router) {
-        return Objects.requireNonNull(offers.get(node)).routes().stream()
+        return Objects.requireNonNull(routesByNode.get(node)).routes().stream()
                 .filter(route -> !route.host().equals(router.pattern())
                         && router.pattern().covers(route.host().text())
                         && route.variant(router.scheme()).isPresent());
     }
 
-    private Stream<HomeRouter> homeBelow(NodeName node, Ranked router) {
-        return Objects.requireNonNull(offers.get(node)).home().stream()
-                .filter(home -> router.pattern().covers(home.host().text())
-                        && home.schemes().contains(router.scheme()));
+    private Stream<UnsharedRouter> localOnlyBelow(NodeName node, Ranked router) {
+        return Objects.requireNonNull(routesByNode.get(node)).localOnly().stream()
+                .filter(localOnly -> router.pattern().covers(localOnly.host().text())
+                        && localOnly.schemes().contains(router.scheme()));
     }
 
     private static int priority(NodeRoute route, Ranked router) {
@@ -182,23 +186,23 @@ record HostPatternExclusions(
     }
 
     private boolean isWithheld(NodeName node, NodeRoute route, Ranked router) {
-        boolean guarded = !route.protection().equals(RouteClaim.Guard.NONE);
+        boolean isProtected = !route.access().equals(RouteClaim.AccessControl.NONE);
         return isServed(node, route)
-                ? guarded && !isNear(priority(route, router), router)
-                : guarded || !isServed(route.rule());
+                ? isProtected && !isNear(priority(route, router), router)
+                : isProtected || !isServed(route.rule());
     }
 
     private boolean isServed(NodeName node, NodeRoute route) {
         return route.gone().isEmpty()
                 && !isRefused(node, route)
-                && offers.values().stream()
+                && routesByNode.values().stream()
                         .noneMatch(
                                 routes -> routes.closed().contains(route.host().text()));
     }
 
     /** Returns true if any node's container serves that rule. */
     private boolean isServed(String rule) {
-        return offers.entrySet().stream()
+        return routesByNode.entrySet().stream()
                 .anyMatch(node -> node.getValue().routes().stream()
                         .anyMatch(route -> route.rule().equals(rule) && isServed(node.getKey(), route)));
     }
@@ -211,26 +215,26 @@ record HostPatternExclusions(
     }
 
     /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
-    private static boolean isLowerCatchAll(NodeRoutes routes, HomeRouter home, Ranked router) {
-        return home.priority() < router.priority()
-                && routes.wide().stream()
-                        .filter(one -> one.at(home.host()).equals(Optional.of(home)))
+    private static boolean isLowerCatchAll(NodeRoutes routes, UnsharedRouter localOnly, Ranked router) {
+        return localOnly.priority() < router.priority()
+                && routes.wildcards().stream()
+                        .filter(one -> one.at(localOnly.host()).equals(Optional.of(localOnly)))
                         .flatMap(one -> one.rule().stream())
                         .anyMatch(rule -> HostPatterns.in(rule).isEmpty()
                                 && rule.mayTake(router.pattern().sample()));
     }
 
-    private static Rule ruleOf(HomeRouter home) {
-        return home.rule().isEmpty() ? HostPatterns.matcher(home.host()) : Rule.asWritten(home.rule());
+    private static Rule ruleOf(UnsharedRouter localOnly) {
+        return localOnly.rule().isEmpty() ? HostPatterns.matcher(localOnly.host()) : Rule.asWritten(localOnly.rule());
     }
 
     private static Stream<Rule> withoutOurTls(NodeRoutes routes) {
-        Stream<String> passed = Stream.concat(
-                        routes.passed().claims().stream().map(PassthroughRoute::name),
-                        routes.passed().stopped().stream().map(PassthroughReservation::name))
+        Stream<String> passthrough = Stream.concat(
+                        routes.passthrough().claims().stream().map(PassthroughRoute::name),
+                        routes.passthrough().stopped().stream().map(PassthroughReservation::name))
                 .filter(name -> name.port() == PassthroughName.CLIENTS)
                 .map(PassthroughName::host);
-        return Stream.concat(routes.closed().stream(), passed)
+        return Stream.concat(routes.closed().stream(), passthrough)
                 .map(ClaimedHost::new)
                 .filter(host -> !host.isPattern())
                 .map(HostPatterns::matcher);
@@ -240,15 +244,14 @@ record HostPatternExclusions(
      * Returns the rules of the routers that take a part of the pattern's names without naming them, and are not shared.
      * A catch-all is no such router: each node's ranks by its priority there, as it does beside a named host.
      */
-    private Stream<Rule> stayingAtHome(NodeName node, Ranked router) {
+    private Stream<Rule> stayingLocal(NodeName node, Ranked router) {
         Optional<String> usualName = HostPatterns.example(Rule.asWritten(router.rule()), router.pattern());
-        return Objects.requireNonNull(wide.get(node)).stream()
-                .filter(other -> other.scheme() == router.scheme() && staysAtHome(node, other, router, usualName))
+        return Objects.requireNonNull(wildcards.get(node)).stream()
+                .filter(other -> other.scheme() == router.scheme() && staysLocal(node, other, router, usualName))
                 .map(WildcardRouterPatterns::rule);
     }
 
-    private boolean staysAtHome(
-            NodeName node, WildcardRouterPatterns other, Ranked router, Optional<String> usualName) {
+    private boolean staysLocal(NodeName node, WildcardRouterPatterns other, Ranked router, Optional<String> usualName) {
         ClaimedHost pattern = router.pattern();
         int priority = other.priority();
         if (other.unshared().contains(pattern)) {
@@ -264,14 +267,14 @@ record HostPatternExclusions(
     }
 
     private Stream<Rule> written(ClaimedHost pattern) {
-        Stream<Rule> services = files.services().values().stream()
+        Stream<Rule> services = registry.services().values().stream()
                 .filter(service -> service.section() == RegistrySection.HTTP)
                 .flatMap(service -> HostPathRoute.of(service).stream())
                 .filter(claim -> claim.host().isWild()
                         ? claim.host().text().contains(".")
                         : pattern.covers(claim.host().text()))
                 .map(HostPatternExclusions::ofWritten);
-        Stream<Rule> excluded = files.discovery()
+        Stream<Rule> excluded = registry.discovery()
                 .excluded()
                 .filter(glob -> glob.contains("*") || pattern.covers(glob))
                 .map(glob -> ofGlob(glob, ".*"));

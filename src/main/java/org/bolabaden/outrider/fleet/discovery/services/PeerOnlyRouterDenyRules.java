@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 
 /**
@@ -27,12 +27,12 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
     /**
      * Returns the routers that count even below a catch-all, since their TLS options may keep it away from the host.
      */
-    private Stream<HomeRouter> withTlsOptions() {
-        boolean needed = host.wide().stream().anyMatch(TcpRouterHosts::servesHttps)
+    private Stream<UnsharedRouter> withTlsOptions() {
+        boolean needed = host.wildcards().stream().anyMatch(TcpRouterHosts::servesHttps)
                 && host.allRoutes().noneMatch(TcpRouterHosts::servesHttps)
                 && host.tlsOptionsForeignTo(self).isPresent();
         return needed
-                ? host.allHome()
+                ? host.allLocalOnly()
                         .filter(router -> TcpRouterHosts.servesHttps(router)
                                 && !router.rule().isEmpty())
                 : Stream.empty();
@@ -42,11 +42,11 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
      * Returns the unshared routers of other nodes whose requests this node must refuse for that scheme, because they
      * would otherwise fall to a router of lower priority.
      */
-    Stream<HomeRouter> refused(EntryPointScheme scheme) {
+    Stream<UnsharedRouter> refused(EntryPointScheme scheme) {
         if (isEachNodesOwn()) {
             return Stream.empty();
         }
-        return host.home().entrySet().stream()
+        return host.localOnly().entrySet().stream()
                 .filter(one -> !one.getKey().equals(self))
                 .flatMap(one -> one.getValue().stream()
                         .filter(router ->
@@ -61,9 +61,9 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
      */
     private boolean isEachNodesOwn() {
         return host.routes().isEmpty()
-                && host.homeOf(self).stream()
-                        .anyMatch(
-                                router -> host.wide().stream().noneMatch(wide -> wide.priority() == router.priority()));
+                && host.localOnlyOf(self).stream()
+                        .anyMatch(router -> host.wildcards().stream()
+                                .noneMatch(wildcard -> wildcard.priority() == router.priority()));
     }
 
     /**
@@ -71,7 +71,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
      * node anyway, and so need not refuse them. That holds if only that node shares routes for the host, one of them
      * covers the whole host, and no unshared router here ranks between that route and {@code shadow}.
      */
-    private boolean getsAllRequests(NodeName node, HomeRouter shadow, EntryPointScheme scheme) {
+    private boolean getsAllRequests(NodeName node, UnsharedRouter shadow, EntryPointScheme scheme) {
         return host.routes().keySet().equals(Set.of(node))
                 && host.routesOf(node).stream()
                         .filter(route -> route.whole() && route.gone().isEmpty())
@@ -80,19 +80,19 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
                                 .noneMatch(priority -> priority >= whole.priority() && priority < shadow.priority()));
     }
 
-    private boolean hasRouterBelow(HomeRouter shadow, EntryPointScheme scheme) {
-        IntStream offered = host.allRoutes()
+    private boolean hasRouterBelow(UnsharedRouter shadow, EntryPointScheme scheme) {
+        IntStream shared = host.allRoutes()
                 .flatMap(route -> route.variant(scheme).stream())
                 .mapToInt(OwnerRouter::priority);
         return shadow.priority() > RouterPriorityArithmetic.PATTERNS
-                || IntStream.concat(offered, unshared(scheme)).anyMatch(priority -> priority < shadow.priority());
+                || IntStream.concat(shared, unshared(scheme)).anyMatch(priority -> priority < shadow.priority());
     }
 
     /** The priorities of this node's routers that are not shared. */
     private IntStream unshared(EntryPointScheme scheme) {
-        return Stream.concat(host.homeOf(self).stream(), host.wide().stream())
+        return Stream.concat(host.localOnlyOf(self).stream(), host.wildcards().stream())
                 .filter(router -> router.schemes().contains(scheme))
-                .mapToInt(HomeRouter::priority);
+                .mapToInt(UnsharedRouter::priority);
     }
 
     /**
@@ -103,7 +103,7 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
      * catch-all, it is enough that no other rule ranks between the two. A removed route counts only if all routes of
      * the host are removed, since its requests would fall to a remaining one.
      */
-    private boolean isCovered(HomeRouter shadow, EntryPointScheme scheme) {
+    private boolean isCovered(UnsharedRouter shadow, EntryPointScheme scheme) {
         boolean allGone = host.allRoutes().allMatch(route -> route.gone().isPresent());
         return host.allRoutes()
                         .filter(route -> route.rule().equals(shadow.rule()))
@@ -111,31 +111,32 @@ record PeerOnlyRouterDenyRules(NodeName self, FleetRoutersForHostName host) {
                         .anyMatch(route -> route.variant(scheme)
                                 .filter(router -> router.priority() >= shadow.priority())
                                 .isPresent())
-                || Stream.concat(host.homeOf(self).stream(), host.wide().stream())
+                || Stream.concat(host.localOnlyOf(self).stream(), host.wildcards().stream())
                         .anyMatch(router -> router.rule().equals(shadow.rule())
                                 && router.schemes().contains(scheme)
                                 && (router.priority() >= shadow.priority()
-                                        || (!host.wide().contains(router) && !isOutranked(router, shadow, scheme))));
+                                        || (!host.wildcards().contains(router)
+                                                && !isOutranked(router, shadow, scheme))));
     }
 
     /**
      * Returns true if a router with a different rule ranks between this node's router {@code own} and the other node's
      * router {@code shadow}. It could then take requests that are meant for {@code shadow}.
      */
-    private boolean isOutranked(HomeRouter own, HomeRouter shadow, EntryPointScheme scheme) {
-        IntStream offered = host.allRoutes()
+    private boolean isOutranked(UnsharedRouter own, UnsharedRouter shadow, EntryPointScheme scheme) {
+        IntStream shared = host.allRoutes()
                 .filter(route -> !route.rule().equals(own.rule()))
                 .flatMap(route -> route.variant(scheme).stream())
                 .mapToInt(OwnerRouter::priority);
-        IntStream unshared = Stream.concat(host.homeOf(self).stream(), host.wide().stream())
+        IntStream unshared = Stream.concat(host.localOnlyOf(self).stream(), host.wildcards().stream())
                 .filter(router ->
                         router.schemes().contains(scheme) && !router.rule().equals(own.rule()))
-                .mapToInt(HomeRouter::priority);
-        return IntStream.concat(offered, unshared)
+                .mapToInt(UnsharedRouter::priority);
+        return IntStream.concat(shared, unshared)
                 .anyMatch(priority -> priority >= own.priority() && priority < shadow.priority());
     }
 
-    private HopConfig.Closed closed(HomeRouter router, EntryPointScheme scheme) {
+    private HopConfig.Closed closed(UnsharedRouter router, EntryPointScheme scheme) {
         int priority = RouterPriorities.of(self, scheme, host).standingIn(router.priority());
         return new HopConfig.Closed(router.host(), router.rule(), scheme, priority);
     }

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 public record RejectedHostClaimHandler(
         NodeName self, List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
     /**
-     * Returns the protected paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
-     * node refuses their requests, which would otherwise reach the owner's unprotected router.
+     * Returns the protected paths of containers whose node is not in the host's {@code nodes} list in services.yaml.
+     * This node refuses their requests, which would otherwise reach the owner's unprotected router.
      */
     Stream<RefusedPeerRoute> unserved() {
         return refused.stream()
@@ -59,7 +59,7 @@ public record RejectedHostClaimHandler(
                 .filter(own -> served.stream()
                         .flatMap(service -> service.route().stream())
                         .filter(route -> route.rule().equals(own.rule()))
-                        .flatMap(route -> route.variants().stream())
+                        .flatMap(route -> route.routers().stream())
                         .noneMatch(router -> router.scheme() == own.scheme() && router.priority() > own.priority()))
                 .map(own -> new HopConfig.Closed(
                         own.host(),
@@ -69,7 +69,7 @@ public record RejectedHostClaimHandler(
     }
 
     private boolean wouldBeOpened(RouteClaim claim) {
-        return claim.isGuarded()
+        return claim.isProtected()
                 && !claim.requests().all()
                 && !claim.node().equals(self)
                 && routes.stream()
@@ -85,7 +85,7 @@ public record RejectedHostClaimHandler(
     }
 
     /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
-    public Stream<LocalOnlyRouter> atHome(List<NodeRoute> own) {
+    public Stream<LocalOnlyRouter> localOnly(List<NodeRoute> own) {
         return refused.stream()
                 .filter(refusal ->
                         refusal.claim().node().equals(self) && refusal.kind() != RejectedHostNameClaim.Kind.WRITTEN)

@@ -76,7 +76,7 @@ public final class RouteEvents {
     }
 
     private static String describe(NodeRoute route) {
-        return route.application() + route.protection().description();
+        return route.application() + route.access().description();
     }
 
     private static String nodes(List<NodeName> nodes) {

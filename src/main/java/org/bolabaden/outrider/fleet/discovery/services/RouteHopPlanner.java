@@ -55,7 +55,7 @@ record RouteHopPlanner(
                 route.route().host(), route.route().rule(), scheme, priorities.claimed(route));
         List<String> others = patterns.of(ranked);
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
-                .flatMap(node -> offered(node).stream())
+                .flatMap(node -> ownerRouter(node).stream())
                 .findFirst()
                 .map(first -> new HopRouterSettings(
                         scheme,
@@ -64,7 +64,7 @@ record RouteHopPlanner(
                         Stream.concat(priorities.except(route.asCopy(hops.self())).stream(), others.stream())
                                 .toList(),
                         tlsOptions(),
-                        first.requirements().terms(),
+                        first.requirements().clientIp(),
                         priorities.guard(route).map(guard -> guard.without(others)),
                         edges(reached),
                         !byProxy
@@ -100,21 +100,22 @@ record RouteHopPlanner(
                 .sorted(Comparator.comparing(owner -> owner.getValue().since()))
                 .map(Map.Entry::getKey)
                 .filter(node -> !node.equals(hops.self())
-                        && offered(node).isPresent()
+                        && ownerRouter(node).isPresent()
                         && hops.edge(entryPoint(node)).isPresent());
     }
 
-    private Optional<OwnerRouter> offered(NodeName node) {
+    private Optional<OwnerRouter> ownerRouter(NodeName node) {
         return Optional.ofNullable(route.owners().get(node)).flatMap(route -> route.variant(scheme));
     }
 
     private Optional<String> whyNotByHeaders(NodeName node) {
-        HopUnavailableReasons obstacles = new HopUnavailableReasons(hops);
+        HopUnavailableReasons reasons = new HopUnavailableReasons(hops);
         return barred(node)
                 .or(() -> route.route().host().isPattern()
-                        ? Optional.of(obstacles.ofPattern(entryPoint(node)))
-                        : obstacles.whyNotByHeaders(
-                                entryPoint(node), offered(node).orElseThrow().requirements()));
+                        ? Optional.of(reasons.ofPattern(entryPoint(node)))
+                        : reasons.whyNotByHeaders(
+                                entryPoint(node),
+                                ownerRouter(node).orElseThrow().requirements()));
     }
 
     /** Why neither hop may be used for that owner, with the remedy. */
@@ -129,7 +130,7 @@ record RouteHopPlanner(
 
     /** Returns the parts of the node's route that this release does not know, with the remedy. */
     private Optional<String> unknown(NodeName node) {
-        return offered(node)
+        return ownerRouter(node)
                 .map(OwnerRouter::requirements)
                 .filter(requirements -> requirements.level() == HeaderHopRequirements.Level.UNKNOWN)
                 .map(HeaderHopRequirements::cause);
@@ -160,7 +161,7 @@ record RouteHopPlanner(
      */
     private Optional<String> tlsOptions() {
         List<String> known = hops.own()
-                .flatMap(NodeRoutes::facts)
+                .flatMap(NodeRoutes::capabilities)
                 .map(TraefikCapabilities::tlsOptions)
                 .orElse(List.of());
         String usual = Optional.of(hops.ownSettings(scheme).tlsOptions())

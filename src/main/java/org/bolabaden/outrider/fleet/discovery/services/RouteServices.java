@@ -55,26 +55,26 @@ public final class RouteServices {
     /**
      * Plans all routes.
      *
-     * @param files the registry of services.yaml, with the services of Outrider's own labels
+     * @param registry the registry of services.yaml, with the services of Outrider's own labels
      * @param before the last result, which saves work and does not change this one
      */
     public RouteServices(
             NodeSettings settings,
-            Registry files,
+            Registry registry,
             DiscoveredServicesMergeResult.Input input,
             HopChoices hops,
             FleetWideRoutes all,
             Optional<RouteServices> before) {
         this.all = all;
         this.settings = settings;
-        this.rules = files.discovery();
+        this.rules = registry.discovery();
         this.hops = hops.withoutNamedHosts();
         this.containers = input.containers();
         this.refused = new RejectedHostClaimHandler(hops.self(), all.routes(), all.refused());
-        this.hosts = FleetRoutersForHostName.byHost(hops.self(), hops.offers());
+        this.hosts = FleetRoutersForHostName.byHost(hops.self(), hops.routesByNode());
         refused.removeFrom(hosts);
-        this.tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
-        this.patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
+        this.tcp = TcpRouterHosts.of(hops.self(), hops.routesByNode(), hosts);
+        this.patterns = new HostPatternExclusions(hops.self(), hops.routesByNode(), registry, all.refused());
         Map<ServiceName, Planned> kept =
                 before.filter(this::hasSameRulesAs).map(last -> last.byName).orElse(Map.of());
         all.routes()
@@ -106,9 +106,9 @@ public final class RouteServices {
         List<HopRouterSettings> variants = new ArrayList<>();
         List<RefusedPeerRoute> unserved = new ArrayList<>();
         for (EntryPointScheme scheme : schemes) {
-            RouteHopPlanner choice = new RouteHopPlanner(hops, route, scheme, host, patterns);
-            choice.variant()
-                    .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
+            RouteHopPlanner planner = new RouteHopPlanner(hops, route, scheme, host, patterns);
+            planner.variant()
+                    .ifPresentOrElse(variants::add, () -> planner.unserved().ifPresent(unserved::add));
         }
         if (variants.isEmpty()) {
             return new Planned(route, inputs, Optional.empty(), unserved, 0);

@@ -59,13 +59,13 @@ record RouterPriorities(
     int below(FleetWideRoute route) {
         String rule = route.route().rule();
         int claimed = claimed(route);
-        int[] atHome = rivals(Kind.HOME)
+        int[] localOnly = rivals(Kind.HOME)
                 .filter(router ->
                         router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() > claimed))
                 .mapToInt(CompetingRouter::priority)
                 .toArray();
-        if (route.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
-            return RouterPriorityArithmetic.below(IntStream.of(atHome).reduce(claimed, Math::min));
+        if (route.isClaimedBy(self) || localOnly.length > 0 || isKeptLocal(rule, claimed)) {
+            return RouterPriorityArithmetic.below(IntStream.of(localOnly).reduce(claimed, Math::min));
         }
         if (tiesWithCatchAll(claimed) && canRise(route, claimed)) {
             return RouterPriorityArithmetic.above(claimed);
@@ -128,7 +128,7 @@ record RouterPriorities(
     Optional<HopRouterSettings.Guard> guard(FleetWideRoute route) {
         return own(route)
                 .flatMap(label -> label.variant(scheme))
-                .filter(router -> router.requirements().terms().matter())
+                .filter(router -> router.requirements().clientIp().matter())
                 .map(ownerRouter -> {
                     int priority = RouterPriorityArithmetic.above(ownerRouter.highest());
                     List<String> except = rivals.stream()
@@ -142,7 +142,7 @@ record RouterPriorities(
                             .distinct()
                             .toList();
                     return new HopRouterSettings.Guard(
-                            priority, ownerRouter.requirements().terms(), except);
+                            priority, ownerRouter.requirements().clientIp(), except);
                 });
     }
 
@@ -161,7 +161,7 @@ record RouterPriorities(
      * Returns true if an unshared router has this rule and priority. A catch-all that names the host does not count: it
      * is there for requests that no other router takes.
      */
-    private boolean isKeptAtHome(String rule, int priority) {
+    private boolean isKeptLocal(String rule, int priority) {
         return rivals.contains(new CompetingRouter(rule, priority, Kind.HOME))
                 && !rivals.contains(new CompetingRouter(rule, priority, Kind.WIDE));
     }

@@ -27,31 +27,33 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
  */
 record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, RouteContainer> containers) {
 
-    /** Returns the value of {@link HopConfig#waysBack}. */
+    /** Returns the value of {@link HopConfig#returnPaths}. */
     Map<ServiceName, List<HopConfig.Target>> of(List<FleetWideRoute> routes, Map<ServiceName, Service> services) {
-        Map<ServiceName, List<HopConfig.Target>> ways = new HashMap<>();
+        Map<ServiceName, List<HopConfig.Target>> returnHops = new HashMap<>();
         for (FleetWideRoute sharedRoute : routes) {
             NodeRoute own = sharedRoute.owners().get(hops.self());
             if (own != null && sharedRoute.owners().size() > 1 && mayShare(sharedRoute, own)) {
                 List<HopConfig.Target> back = Objects.requireNonNull(services.get(sharedRoute.name())).route().stream()
-                        .flatMap(route -> route.variants().stream())
-                        .flatMap(router -> wayBack(own, router).stream())
+                        .flatMap(route -> route.routers().stream())
+                        .flatMap(router -> returnHop(own, router).stream())
                         .toList();
                 if (!back.isEmpty()) {
-                    ways.put(sharedRoute.name(), back);
+                    returnHops.put(sharedRoute.name(), back);
                 }
             }
         }
-        return ways;
+        return returnHops;
     }
 
-    /** A client must meet the same access control at each copy, and must not get a rate limit's allowance once at each. */
+    /**
+     * A client must meet the same access control at each copy, and must not get a rate limit's allowance once at each.
+     */
     private boolean mayShare(FleetWideRoute route, NodeRoute own) {
         RouteContainer container = containers.get(own.key());
         return container != null
                 && !container.remembers()
                 && !route.copyPolicy().takesTurns()
-                && route.owners().values().stream().noneMatch(copy -> copy.sticky() || copy.guard() != own.guard())
+                && route.owners().values().stream().noneMatch(copy -> copy.sticky() || copy.auth() != own.auth())
                 && AccessControlMismatch.among(List.of(route)).findAny().isEmpty()
                 && settings.templates().stream().noneMatch(SpilloverRoutes::isUsersCopy);
     }
@@ -61,12 +63,12 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, Route
         return !template.kind().equals(template.input());
     }
 
-    private Optional<HopConfig.Target> wayBack(NodeRoute own, HopRouterSettings router) {
+    private Optional<HopConfig.Target> returnHop(NodeRoute own, HopRouterSettings router) {
         return own.variant(router.scheme())
                 .filter(_ -> router.above().isPresent() && !router.edges().isEmpty())
-                .filter(offered -> router.hopKind() != HopRouterSettings.HopKind.HEADERS
-                        || (offered.requirements().level() == HeaderHopRequirements.Level.NOTHING
-                                && !offered.requirements().excused()))
+                .filter(ownerRouter -> router.hopKind() != HopRouterSettings.HopKind.HEADERS
+                        || (ownerRouter.requirements().level() == HeaderHopRequirements.Level.NOTHING
+                                && !ownerRouter.requirements().excused()))
                 .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(router));
     }
 }

@@ -21,13 +21,13 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 public record TcpRouterHosts(Set<String> hosts) {
 
     static TcpRouterHosts of(
-            NodeName self, Map<NodeName, NodeRoutes> offers, Map<ClaimedHost, FleetRoutersForHostName> http) {
+            NodeName self, Map<NodeName, NodeRoutes> routesByNode, Map<ClaimedHost, FleetRoutersForHostName> http) {
         Set<String> hosts = new HashSet<>();
-        offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
+        routesByNode.forEach((node, nodeRoutes) -> nodeRoutes.passthrough().claims().stream()
                 .filter(route -> route.name().port() == PassthroughName.CLIENTS)
                 .filter(route -> node.equals(self)
                         ? route.kind() == PassthroughRoute.Kind.TCP
-                        : route.standing() != PassthroughRoute.Standing.OWN
+                        : route.state() != PassthroughRoute.State.OWN
                                 && Optional.ofNullable(http.get(
                                                 new ClaimedHost(route.name().host())))
                                         .filter(host -> outranks(host, route, self))
@@ -42,11 +42,11 @@ public record TcpRouterHosts(Set<String> hosts) {
      */
     private static boolean outranks(FleetRoutersForHostName host, PassthroughRoute route, NodeName self) {
         boolean ofAnyNode = route.kind() == PassthroughRoute.Kind.TCP;
-        return (ofAnyNode ? host.allHome() : host.homeOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps)
+        return (ofAnyNode ? host.allLocalOnly() : host.localOnlyOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps)
                 || (ofAnyNode ? host.allRoutes() : host.routesOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps);
     }
 
-    public static boolean servesHttps(NodeRoutes.HomeRouter router) {
+    public static boolean servesHttps(NodeRoutes.UnsharedRouter router) {
         return router.schemes().contains(EntryPointScheme.HTTPS);
     }
 

@@ -26,10 +26,10 @@ import org.bolabaden.outrider.support.observe.Event;
  * services.yaml asks for that. A second copy of an application with data is often an error, so the operator is
  * notified once. Immutable and pure.
  *
- * @param told when each name was reported; it stays here as long as it is served, so that a copy's restart is not
+ * @param reportedAt when each name was reported; it stays here as long as it is served, so that a copy's restart is not
  *     reported again
  */
-public record UndeclaredPoolWarnings(Map<String, Instant> told) {
+public record UndeclaredPoolWarnings(Map<String, Instant> reportedAt) {
     private static final Duration SHOWN = Duration.ofDays(1);
 
     /**
@@ -42,11 +42,11 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
         /**
          * Joins the routes of Traefik's labels with the services of Outrider's own.
          *
-         * @param missing tells whether a node has said that it lacks the container of its route
+         * @param isGone tells whether a node has said that it lacks the container of its route
          */
         public static Present of(
                 List<FleetWideRoute> routes,
-                BiPredicate<NodeName, NodeRoute> missing,
+                BiPredicate<NodeName, NodeRoute> isGone,
                 Set<String> labelled,
                 List<UndeclaredPool> labelledPools) {
             Set<String> names = new HashSet<>(labelled);
@@ -58,7 +58,7 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
                 // route of a node even counts as present, since its Traefik may only have lost Docker.
                 List<NodeName> running = route.owners().entrySet().stream()
                         .filter(owner -> owner.getValue().gone().isEmpty())
-                        .filter(owner -> !missing.test(owner.getKey(), owner.getValue()))
+                        .filter(owner -> !isGone.test(owner.getKey(), owner.getValue()))
                         .map(Map.Entry::getKey)
                         .toList();
                 if (running.size() > 1
@@ -74,7 +74,7 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
     }
 
     public UndeclaredPoolWarnings after(Present present, Instant now) {
-        Map<String, Instant> next = new HashMap<>(told);
+        Map<String, Instant> next = new HashMap<>(reportedAt);
         next.keySet().retainAll(present.names());
         present.pools().forEach(pool -> next.putIfAbsent(pool.name(), now));
         return new UndeclaredPoolWarnings(next);
@@ -83,7 +83,7 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
     /** Returns a {@code route_pooled} event for each pool that was not reported before. */
     public Stream<Event> events(Present present) {
         return present.pools().stream()
-                .filter(pool -> !told.containsKey(pool.name()))
+                .filter(pool -> !reportedAt.containsKey(pool.name()))
                 .map(pool -> Event.info("route_pooled")
                         .service(pool.service())
                         .reason(pool.description() + ". " + pool.remedy()));
@@ -95,8 +95,9 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
      */
     public Optional<Cause> note(Present present, Instant now) {
         List<UndeclaredPool> pools = present.pools().stream()
-                .filter(pool -> told.getOrDefault(pool.name(), now).plus(SHOWN).isAfter(now))
-                .sorted(Comparator.comparing((UndeclaredPool pool) -> told.getOrDefault(pool.name(), now))
+                .filter(pool ->
+                        reportedAt.getOrDefault(pool.name(), now).plus(SHOWN).isAfter(now))
+                .sorted(Comparator.comparing((UndeclaredPool pool) -> reportedAt.getOrDefault(pool.name(), now))
                         .reversed())
                 .toList();
         return pools.stream()
@@ -112,7 +113,7 @@ public record UndeclaredPoolWarnings(Map<String, Instant> told) {
                         "",
                         pools.stream().map(UndeclaredPool::description).collect(Collectors.joining("; ")),
                         pools.stream().map(UndeclaredPool::remedy).distinct().collect(Collectors.joining(" ")),
-                        told.getOrDefault(first.name(), now),
+                        reportedAt.getOrDefault(first.name(), now),
                         Cause.About.CONFIGURATION,
                         List.of()));
     }

@@ -21,7 +21,7 @@ record WildcardRouterPatterns(
 
     /** Leaves out the routers whose rule cannot be read. */
     static List<WildcardRouterPatterns> of(NodeRoutes node) {
-        return node.wide().stream()
+        return node.wildcards().stream()
                 .flatMap(router -> router.rule().map(rule -> of(node, router, rule)).stream())
                 .toList();
     }
@@ -29,12 +29,12 @@ record WildcardRouterPatterns(
     private static WildcardRouterPatterns of(NodeRoutes node, WildcardRouter router, Rule rule) {
         List<ClaimedHost> all = HostPatterns.in(rule);
         List<ClaimedHost> unshared =
-                all.stream().filter(one -> !isAdvertised(node, rule, one)).toList();
+                all.stream().filter(one -> !isShared(node, rule, one)).toList();
         return new WildcardRouterPatterns(
                 rule, router.priority(), router.scheme(), unshared, unshared.size() < all.size());
     }
 
-    private static boolean isAdvertised(NodeRoutes node, Rule rule, ClaimedHost pattern) {
+    private static boolean isShared(NodeRoutes node, Rule rule, ClaimedHost pattern) {
         return node.routes().stream()
                 .anyMatch(route -> route.host().equals(pattern) && isUnder(rule, pattern, route.rule()));
     }

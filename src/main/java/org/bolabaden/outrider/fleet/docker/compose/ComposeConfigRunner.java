@@ -59,7 +59,7 @@ public record ComposeConfigRunner(List<List<String>> commands) {
                 file -> words.addAll(List.of("--file", file.toAbsolutePath().toString())));
         words.addAll(List.of("--profile", "*", "config", "--format", "json"));
         words.addAll(List.of(options));
-        try (ProcessRunner runner = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
+        try (ProcessRunner runner = new ProcessRunner(new ProcessRunner.Options(false, Duration.ZERO, MAX_OUTPUT))) {
             return runner.run(words, environment, LIMIT) instanceof ProcessRunner.Result.Ended ended
                             && ended.exit() == 0
                     ? Optional.of(ended.output())

@@ -22,7 +22,7 @@ record VariableInterpolator(Map<String, String> known) {
             Pattern.compile("\\$(?:\\$|\\{(?<braced>[A-Za-z_]\\w*+)(?<sign>:?[-?+]|(?=}))|(?<bare>[A-Za-z_]\\w*+))");
     private static final Pattern ASSIGNMENT = Pattern.compile(
             "\\s*+(?:export\\s++)?(\\w++)\\s*+[=:]\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|(.*?))(?:\\s++#.*)?\\s*+");
-    private static final int DEEPEST = 10;
+    private static final int MAX_DEPTH = 10;
     // Values are limited in length, because lines of .env that each repeat the one before grow exponentially.
     private static final int MAX = 65_536;
 
@@ -82,7 +82,7 @@ record VariableInterpolator(Map<String, String> known) {
             String other = text.substring(start.end(), Math.max(start.end(), from - 1));
             Optional<String> value =
                     Optional.ofNullable(known.get(name)).filter(set -> !operator.startsWith(":") || !set.isEmpty());
-            boolean tooMuch = depth >= DEEPEST || filled.length() > text.length() + MAX;
+            boolean tooMuch = depth >= MAX_DEPTH || filled.length() > text.length() + MAX;
             if (!tooMuch && operator.endsWith(value.isPresent() ? "+" : "-")) {
                 filled.append(fill(other, unset, depth + 1));
             } else if (tooMuch || (value.isEmpty() && !operator.endsWith("+"))) {

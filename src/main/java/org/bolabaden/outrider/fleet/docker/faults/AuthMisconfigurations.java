@@ -29,11 +29,11 @@ import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Finds the auth middlewares that Traefik accepts although they protect nothing, or let no user in. Each may be meant, so it is
- * only a note. Pure.
+ * Finds the auth middlewares that Traefik accepts although they protect nothing, or let no user in. Each may be meant,
+ * so it is only a note. Pure.
  */
 final class AuthMisconfigurations {
-    private static final Set<String> LOGINS = Set.of("basicauth", "digestauth", "forwardauth");
+    private static final Set<String> AUTH_TYPES = Set.of("basicauth", "digestauth", "forwardauth");
     private static final String ROUTERS = "traefik.http.routers.";
     private static final int MAX = 500;
     // The forms that Traefik can compare a password with: MD5, bcrypt and SHA-1.
@@ -84,14 +84,14 @@ final class AuthMisconfigurations {
                 .toList();
     }
 
-    private Stream<Middleware> logins(List<String> names) {
+    private Stream<Middleware> authMiddlewares(List<String> names) {
         return RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), names).stream()
-                .filter(middleware -> LOGINS.contains(middleware.type()));
+                .filter(middleware -> AUTH_TYPES.contains(middleware.type()));
     }
 
     private boolean isOpen(Router router) {
         return RouterChainResolver.flatten(Protocol.HTTP, traefik.http().middlewares(), router.middlewares()).stream()
-                .noneMatch(middleware -> middleware.guards() || middleware.redirects());
+                .noneMatch(middleware -> middleware.controlsAccess() || middleware.redirects());
     }
 
     /**
@@ -111,11 +111,11 @@ final class AuthMisconfigurations {
                                 .filter(one -> one.definition().at("usedBy").exists())
                                 .map(one -> List.of(one.name())))
                 .flatMap(Function.identity())
-                .flatMap(this::logins)
+                .flatMap(this::authMiddlewares)
                 .map(Middleware::name)
                 .collect(Collectors.toSet());
         return http.middlewares().values().stream()
-                .filter(one -> LOGINS.contains(one.type())
+                .filter(one -> AUTH_TYPES.contains(one.type())
                         && !used.contains(one.name())
                         && !one.name().contains(":"))
                 .map(this::unused);
@@ -125,19 +125,19 @@ final class AuthMisconfigurations {
      * An auth server's own labels often define the middleware for the other containers, and its sign-in page must stay
      * open.
      */
-    private Cause unused(Middleware login) {
+    private Cause unused(Middleware auth) {
         Optional<Labelled> owner = containers.stream()
-                .filter(one -> one.http().middlewares().containsKey(login.name()))
+                .filter(one -> one.http().middlewares().containsKey(auth.name()))
                 .findFirst();
         String attach = owner.flatMap(one -> one.withRule().stream()
                         .filter(this::isOpen)
                         .findFirst()
                         .map(router ->
-                                "If it is meant for " + one.hosts() + ", set " + label(router, List.of(login.name()))))
-                .orElse("Add " + login.name() + " to the middlewares of each router that it is meant for");
+                                "If it is meant for " + one.hosts() + ", set " + label(router, List.of(auth.name()))))
+                .orElse("Add " + auth.name() + " to the middlewares of each router that it is meant for");
         return note(
-                "unused " + login.name(),
-                "no router uses the auth middleware " + login.name(),
+                "unused " + auth.name(),
+                "no router uses the auth middleware " + auth.name(),
                 owner.map(one -> "the labels of " + one.container().place() + " define it, but a")
                                 .orElse("a") + " middleware protects only the routers that name it",
                 attach + ". If it is not needed, remove it.");
@@ -146,7 +146,7 @@ final class AuthMisconfigurations {
     private Stream<Cause> onAnotherRouter(Labelled one) {
         return one.http().routers().values().stream()
                 .filter(stray -> stray.ruleText().isEmpty()
-                        && logins(stray.middlewares()).findAny().isPresent())
+                        && authMiddlewares(stray.middlewares()).findAny().isPresent())
                 .flatMap(stray -> one.withRule().stream()
                         .filter(this::isOpen)
                         .limit(1)
@@ -172,36 +172,38 @@ final class AuthMisconfigurations {
 
     private Stream<Cause> shared(String service, List<Labelled> pool) {
         Optional<Labelled> open = pool.stream()
-                .filter(one -> !hasLogin(one) && one.withRule().stream().anyMatch(this::isOpen))
+                .filter(one -> !hasAuth(one) && one.withRule().stream().anyMatch(this::isOpen))
                 .findFirst();
         return open.stream()
                 .flatMap(other -> pool.stream()
-                        .filter(this::hasLogin)
-                        .map(guarded -> note(
-                                "service " + service + " " + guarded.container().place(),
+                        .filter(this::hasAuth)
+                        .map(withAuth -> note(
+                                "service " + service + " "
+                                        + withAuth.container().place(),
                                 "clients of " + other.hosts() + " reach "
-                                        + guarded.container().place() + " without its auth middleware",
+                                        + withAuth.container().place() + " without its auth middleware",
                                 "the labels of " + other.container().place() + " and "
-                                        + guarded.container().place() + " both define the service " + service
+                                        + withAuth.container().place() + " both define the service " + service
                                         + ", so Traefik spreads the requests over both",
-                                "In the labels of " + guarded.container().place() + ", rename the service " + service
-                                        + " to " + LabelDeclaredRouter.routerName(guarded.container()) + "-own.")));
+                                "In the labels of " + withAuth.container().place() + ", rename the service " + service
+                                        + " to " + LabelDeclaredRouter.routerName(withAuth.container()) + "-own.")));
     }
 
-    private boolean hasLogin(Labelled one) {
+    private boolean hasAuth(Labelled one) {
         return one.withRule().stream()
-                .anyMatch(router -> logins(router.middlewares()).findAny().isPresent());
+                .anyMatch(router ->
+                        authMiddlewares(router.middlewares()).findAny().isPresent());
     }
 
     private Stream<Cause> brokenHashes(Labelled one) {
         return one.http().middlewares().values().stream()
-                .filter(login -> login.type().equals("basicauth")
-                        && traefik.http().middlewares().containsKey(login.name()))
-                .filter(login -> login.settings().at("users").texts().stream()
+                .filter(auth -> auth.type().equals("basicauth")
+                        && traefik.http().middlewares().containsKey(auth.name()))
+                .filter(auth -> auth.settings().at("users").texts().stream()
                         .anyMatch(user -> !USER.matcher(user.strip()).matches()))
-                .map(login -> note(
-                        "hash " + login.name(),
-                        "a user can never log in through the auth middleware " + login.name(),
+                .map(auth -> note(
+                        "hash " + auth.name(),
+                        "a user can never log in through the auth middleware " + auth.name(),
                         "the labels of " + one.container().place()
                                 + " list a user without a complete bcrypt, MD5 or SHA-1 hash",
                         "Generate the entry with 'htpasswd -nB USER'. Double each $ in a Compose file, and"
@@ -220,7 +222,7 @@ final class AuthMisconfigurations {
         return name.replaceFirst("@" + LabelConfigParser.PROVIDER + "$", "");
     }
 
-    private Cause note(String subject, String title, String why, String next) {
+    private Cause note(String subject, String title, String why, String remedy) {
         return new Cause(
                 CauseKind.LOGIN,
                 PrintableText.line(subject, MAX),
@@ -228,7 +230,7 @@ final class AuthMisconfigurations {
                 PrintableText.line(title, MAX),
                 "",
                 PrintableText.line(why, MAX),
-                PrintableText.line(next, MAX),
+                PrintableText.line(remedy, MAX),
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

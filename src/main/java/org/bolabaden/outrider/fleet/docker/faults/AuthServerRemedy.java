@@ -37,7 +37,7 @@ public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, O
                         .isPresent())
                 .flatMap(router ->
                         chains
-                                .passages(
+                                .chainsOf(
                                         router,
                                         router.entryPoints().stream()
                                                 .findFirst()
@@ -45,12 +45,12 @@ public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, O
                                 .stream())
                 .flatMap(chain -> chain.middlewares().stream())
                 .filter(middleware -> middleware.type().equals("forwardauth"))
-                .flatMap(login -> remedy(login).stream())
+                .flatMap(auth -> remedy(auth).stream())
                 .findFirst();
     }
 
-    private Optional<String> remedy(Middleware login) {
-        Matcher address = ADDRESS.matcher(login.settings().at("address").text());
+    private Optional<String> remedy(Middleware auth) {
+        Matcher address = ADDRESS.matcher(auth.settings().at("address").text());
         if (!address.matches()) {
             return Optional.empty();
         }
@@ -74,15 +74,15 @@ public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, O
         String unknown = "Traefik is in the host's network, where Docker does not resolve the name " + name + ". ";
         if (name.equals(DOCKERS_HOST) || server.filter(Container::onHost).isPresent()) {
             return Optional.of(
-                    unknown + change(login, address, atNode(port)) + " The auth server must listen at that address.");
+                    unknown + change(auth, address, atNode(port)) + " The auth server must listen at that address.");
         }
         Optional<String> published = server.flatMap(one -> published(one, port));
         if (published.isPresent()) {
-            return Optional.of(unknown + change(login, address, published.get()));
+            return Optional.of(unknown + change(auth, address, published.get()));
         }
         String at = server.isPresent() ? atNode(freePort(port)) : "PRIVATE_ADDRESS:" + freePort(port);
         return Optional.of(unknown + "Write " + ComposePortsLine.line(at, port) + " into the Compose file of " + name
-                + (server.isPresent() ? ". " : ", with the address of its node. ") + change(login, address, at));
+                + (server.isPresent() ? ". " : ", with the address of its node. ") + change(auth, address, at));
     }
 
     private boolean isTraefikInDockersNetwork() {
@@ -119,15 +119,15 @@ public record AuthServerRemedy(List<Container> running, TraefikConfig traefik, O
         return port;
     }
 
-    private static String change(Middleware login, Matcher address, String server) {
+    private static String change(Middleware auth, Matcher address, String server) {
         String rest = Objects.requireNonNullElse(address.group("rest"), "");
-        boolean whole = login.provider().equals(LabelConfigParser.PROVIDER)
+        boolean whole = auth.provider().equals(LabelConfigParser.PROVIDER)
                 && address.group("user") == null
                 && PLAIN_PATH.matcher(rest).matches();
         String edit = whole
-                ? "Set the label 'traefik.http.middlewares." + login.name().replaceFirst("@[^@]*$", "")
+                ? "Set the label 'traefik.http.middlewares." + auth.name().replaceFirst("@[^@]*$", "")
                         + ".forwardauth.address=" + address.group("scheme") + "://" + server + rest + "'"
-                : "In the address of " + login.name() + ", replace " + address.group("server") + " by " + server;
+                : "In the address of " + auth.name() + ", replace " + address.group("server") + " by " + server;
         return edit + ", and run 'docker compose up -d'."
                 + (address.group("scheme").equals("https")
                         ? " The auth server's certificate must be valid for the new address."

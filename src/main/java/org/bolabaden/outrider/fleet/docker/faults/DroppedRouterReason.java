@@ -16,9 +16,9 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * Docker provider. No text quotes a label's value that may be a secret. Pure.
  *
  * @param why a clause that follows "Traefik makes no router, because"
- * @param next the remedy
+ * @param remedy the remedy
  */
-record DroppedRouterReason(String kind, String why, String next) {
+record DroppedRouterReason(String kind, String why, String remedy) {
     private static final String ENABLE = "traefik.enable";
 
     /**

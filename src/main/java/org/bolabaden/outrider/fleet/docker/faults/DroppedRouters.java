@@ -25,12 +25,12 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  */
 public final class DroppedRouters {
     private final NodeName self;
-    private final List<LabelDeclaredRouter> asked;
+    private final List<LabelDeclaredRouter> declared;
     private final TraefikConfig traefik;
 
     public DroppedRouters(NodeName self, List<Container> running, TraefikConfig traefik) {
         this.self = self;
-        this.asked = running.stream().flatMap(LabelDeclaredRouter::of).toList();
+        this.declared = running.stream().flatMap(LabelDeclaredRouter::of).toList();
         this.traefik = traefik;
     }
 
@@ -57,7 +57,7 @@ public final class DroppedRouters {
     private Map<Boolean, List<LabelDeclaredRouter>> byPresence() {
         Map<String, List<Router>> byName =
                 routers().collect(Collectors.groupingBy(router -> key(router.protocol(), router.shortName())));
-        return asked.stream()
+        return declared.stream()
                 .collect(Collectors.groupingBy(one ->
                         byName.getOrDefault(key(one.protocol(), one.name()), List.of()).stream()
                                 .anyMatch(one::hasRuleOf)));
@@ -78,22 +78,22 @@ public final class DroppedRouters {
      * purpose.
      */
     private Stream<SiteRequestPathFault> faults(LabelDeclaredRouter one, boolean needsEnable, Set<String> served) {
-        List<LabelDeclaredRouter> namesakes = asked.stream()
+        List<LabelDeclaredRouter> namesakes = declared.stream()
                 .filter(other -> other.prefix().equals(one.prefix()))
                 .toList();
         Optional<DroppedRouterReason> reason = DroppedRouterReason.of(one, namesakes, needsEnable);
         boolean certain = reason.isPresent() && !one.isOfTraefik1();
-        DroppedRouterReason told = reason.orElseGet(() -> withoutReason(one));
+        DroppedRouterReason shown = reason.orElseGet(() -> withoutReason(one));
         return one.hosts().stream()
                 .filter(host -> certain || !served.contains(host))
                 .map(host -> new SiteRequestPathFault(
                         host,
                         new RequestPathStepFault(
                                 RequestPathStep.OWNER_ROUTER,
-                                told.kind(),
+                                shown.kind(),
                                 "a container that Traefik ignores",
-                                "Traefik on " + self + " has not created the router, because " + told.why(),
-                                told.next(),
+                                "Traefik on " + self + " has not created the router, because " + shown.why(),
+                                shown.remedy(),
                                 !served.contains(host))));
     }
 

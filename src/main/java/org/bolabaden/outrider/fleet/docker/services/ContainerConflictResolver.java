@@ -69,40 +69,40 @@ public final class ContainerConflictResolver {
      */
     public static ContainerConflictResolver of(
             Registry registry,
-            Map<NodeName, List<PublishedPortService>> offers,
+            Map<NodeName, List<PublishedPortService>> publishedByNode,
             HostNameOwnership hostOwners,
             HolderOutcome holders) {
         ContainerConflictResolver conflicts = new ContainerConflictResolver(registry, hostOwners, holders);
-        HttpLabelHostOwners owned = HttpLabelHostOwners.of(offers, hostOwners);
+        HttpLabelHostOwners owned = HttpLabelHostOwners.of(publishedByNode, hostOwners);
         conflicts.lost.addAll(owned.contested());
         conflicts.refused.addAll(owned.refused());
-        List<ContainerPool> pools = conflicts.admitted(owned.offers());
+        List<ContainerPool> pools = conflicts.admitted(owned.publishedByNode());
         // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
         // conflict.
         pools.stream()
                 .filter(pool -> pools.stream().noneMatch(pool::hasMovedTo))
                 .sorted(Comparator.comparing(
-                                (ContainerPool pool) -> pool.offer().section() == RegistrySection.TCP)
+                                (ContainerPool pool) -> pool.published().section() == RegistrySection.TCP)
                         .thenComparing(
-                                pool -> conflicts.formerName(pool.offer()).isEmpty()))
+                                pool -> conflicts.formerName(pool.published()).isEmpty()))
                 .forEach(conflicts::enter);
         return conflicts;
     }
 
     /** Refuses the containers that the holders keep out, and returns the pools of the others. */
-    private List<ContainerPool> admitted(Map<NodeName, List<PublishedPortService>> offers) {
-        List<ContainerPool> pools = new ArrayList<>(ContainerPool.of(those(offers, Optional::isEmpty)));
-        Map<NodeName, List<PublishedPortService>> out = those(offers, Optional::isPresent);
+    private List<ContainerPool> admitted(Map<NodeName, List<PublishedPortService>> publishedByNode) {
+        List<ContainerPool> pools = new ArrayList<>(ContainerPool.of(those(publishedByNode, Optional::isEmpty)));
+        Map<NodeName, List<PublishedPortService>> out = those(publishedByNode, Optional::isPresent);
         for (ContainerPool pool : ContainerPool.of(out)) {
-            HolderOutcome.Refused why =
-                    pool.members().getFirst().refusal(holders).orElseThrow();
-            if (!why.secondCopy()) {
-                refuse(pool, why.reason());
+            HolderOutcome.Refused refusal =
+                    pool.copies().getFirst().refusal(holders).orElseThrow();
+            if (!refusal.secondCopy()) {
+                refuse(pool, refusal.reason());
                 continue;
             }
-            list(pool, why.reason());
+            list(pool, refusal.reason());
             // Without any word of the holder the service stays, so that its port leads nowhere and keeps its name.
-            if (pools.stream().noneMatch(other -> other.offer().isSameAs(pool.offer()))) {
+            if (pools.stream().noneMatch(other -> other.published().isSameAs(pool.published()))) {
                 pools.add(pool);
             }
         }
@@ -110,16 +110,17 @@ public final class ContainerConflictResolver {
     }
 
     private Map<NodeName, List<PublishedPortService>> those(
-            Map<NodeName, List<PublishedPortService>> offers, Predicate<Optional<HolderOutcome.Refused>> desired) {
-        Map<NodeName, List<PublishedPortService>> some = new TreeMap<>(offers);
+            Map<NodeName, List<PublishedPortService>> publishedByNode,
+            Predicate<Optional<HolderOutcome.Refused>> filter) {
+        Map<NodeName, List<PublishedPortService>> some = new TreeMap<>(publishedByNode);
         some.replaceAll((node, all) -> all.stream()
-                .filter(published -> desired.test(new ContainerPool.Member(node, published).refusal(holders)))
+                .filter(published -> filter.test(new ContainerPool.Copy(node, published).refusal(holders)))
                 .toList());
         return some;
     }
 
-    boolean admits(ContainerPool.Member member) {
-        return member.refusal(holders).isEmpty();
+    boolean admits(ContainerPool.Copy copy) {
+        return copy.refusal(holders).isEmpty();
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
@@ -131,7 +132,7 @@ public final class ContainerConflictResolver {
     Map<ServiceName, ContainerPool> served() {
         Map<ServiceName, ContainerPool> served = new LinkedHashMap<>();
         named.entrySet().stream()
-                .sorted(Comparator.comparing(one -> one.getValue().offer().section() == RegistrySection.TCP))
+                .sorted(Comparator.comparing(one -> one.getValue().published().section() == RegistrySection.TCP))
                 .forEach(one -> served.put(new ServiceName(one.getKey()), one.getValue()));
         return served;
     }
@@ -157,7 +158,7 @@ public final class ContainerConflictResolver {
     public List<TcpLabelConflict> takenPorts(Set<Integer> bound) {
         List<TcpLabelConflict> all = new ArrayList<>(takenByServices);
         named.forEach((name, pool) -> {
-            int port = pool.offer().port();
+            int port = pool.published().port();
             if (port > 0 && pool.runs() && !bound.contains(port)) {
                 all.add(new TcpLabelConflict.ByProgram(name, port));
             }
@@ -166,9 +167,10 @@ public final class ContainerConflictResolver {
     }
 
     /** Returns the services whose copies on several nodes share the clients, although no label asks for that. */
-    public List<UndeclaredPool> unaskedPools() {
+    public List<UndeclaredPool> undeclaredPools() {
         return named.entrySet().stream()
-                .filter(one -> one.getValue().runs() && !one.getValue().copies().isSaid())
+                .filter(one ->
+                        one.getValue().runs() && !one.getValue().copyPolicy().isSaid())
                 .map(one -> new UndeclaredPool(
                         new ServiceName(one.getKey()),
                         one.getKey(),
@@ -184,7 +186,7 @@ public final class ContainerConflictResolver {
     }
 
     private void enter(ContainerPool pool) {
-        PublishedPortService published = pool.offer();
+        PublishedPortService published = pool.published();
         if (published.section() == RegistrySection.HTTP) {
             if (!isWritten(published.name())) {
                 named.put(published.name(), pool);
@@ -217,7 +219,7 @@ public final class ContainerConflictResolver {
 
     private Optional<String> formerName(PublishedPortService published) {
         return holders.at(published.place())
-                .map(HolderOutcome.Holding::service)
+                .map(HolderOutcome.Decision::service)
                 .filter(name -> possibleNames(published).anyMatch(name::equals));
     }
 
@@ -235,15 +237,16 @@ public final class ContainerConflictResolver {
     }
 
     private void list(ContainerPool pool, String reason) {
-        pool.members().forEach(member -> withoutPort.put(member.key(), reason));
-        refused.add(new NotReached(pool.description(), "port " + pool.offer().port(), reason));
+        pool.copies().forEach(copy -> withoutPort.put(copy.key(), reason));
+        refused.add(
+                new NotReached(pool.description(), "port " + pool.published().port(), reason));
     }
 
     private void refuse(ContainerPool pool, String reason) {
         list(pool, reason);
         if (pool.runs()) {
             takenByServices.add(new TcpLabelConflict.ByService(
-                    pool.description(), pool.offer().port(), reason));
+                    pool.description(), pool.published().port(), reason));
         }
     }
 }

@@ -19,12 +19,12 @@ import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 /**
  * The containers of all nodes that are one service: they have one name, one Compose project and one port. Pure.
  *
- * @param members the containers that run; while none does, those that are gone, the last to go first on each node
+ * @param copies the containers that run; while none does, those that are gone, the last to go first on each node
  * @param since when the first of them was seen
  */
-record ContainerPool(List<Member> members, Instant since) {
+record ContainerPool(List<Copy> copies, Instant since) {
     /** A container, and its node. */
-    record Member(NodeName node, PublishedPortService published) {
+    record Copy(NodeName node, PublishedPortService published) {
         Optional<HolderOutcome.Refused> refusal(HolderOutcome holders) {
             return holders.refusal(published.place(), new ApplicationCopyId(node, published.application()));
         }
@@ -39,23 +39,21 @@ record ContainerPool(List<Member> members, Instant since) {
      * Groups the containers of all nodes into one pool for each service, the oldest first. Nodes that know the same
      * containers get the same order.
      */
-    static List<ContainerPool> of(Map<NodeName, List<PublishedPortService>> offers) {
-        Map<String, List<List<Member>>> byName = new TreeMap<>();
+    static List<ContainerPool> of(Map<NodeName, List<PublishedPortService>> publishedByNode) {
+        Map<String, List<List<Copy>>> byName = new TreeMap<>();
         // Group the containers with a known Compose project first. One with an unknown project matches any, so a group
         // that began with it could merge the containers of two projects.
-        new TreeMap<>(offers)
+        new TreeMap<>(publishedByNode)
                 .entrySet().stream()
-                        .flatMap(
-                                node -> node.getValue().stream().map(published -> new Member(node.getKey(), published)))
-                        .sorted(Comparator.comparing((Member one) ->
-                                        one.published().project().isEmpty())
+                        .flatMap(node -> node.getValue().stream().map(published -> new Copy(node.getKey(), published)))
+                        .sorted(Comparator.comparing(
+                                        (Copy one) -> one.published().project().isEmpty())
                                 .thenComparing(one -> one.published().since())
                                 .thenComparing(one -> one.published().project().orElse("")))
-                        .forEach(member -> join(
-                                member,
+                        .forEach(copy -> join(
+                                copy,
                                 byName.computeIfAbsent(
-                                        member.published().name().toLowerCase(Locale.ROOT),
-                                        first -> new ArrayList<>())));
+                                        copy.published().name().toLowerCase(Locale.ROOT), first -> new ArrayList<>())));
         return byName.values().stream()
                 .flatMap(List::stream)
                 .map(ContainerPool::pool)
@@ -63,62 +61,59 @@ record ContainerPool(List<Member> members, Instant since) {
                 .toList();
     }
 
-    private static void join(Member member, List<List<Member>> groups) {
+    private static void join(Copy copy, List<List<Copy>> groups) {
         groups.stream()
-                .filter(group -> group.getFirst().published().isSameAs(member.published()))
+                .filter(group -> group.getFirst().published().isSameAs(copy.published()))
                 .findFirst()
-                .ifPresentOrElse(group -> group.add(member), () -> groups.add(new ArrayList<>(List.of(member))));
+                .ifPresentOrElse(group -> group.add(copy), () -> groups.add(new ArrayList<>(List.of(copy))));
     }
 
-    private static ContainerPool pool(List<Member> group) {
+    private static ContainerPool pool(List<Copy> group) {
         boolean anyRuns =
-                group.stream().anyMatch(member -> member.published().gone().isEmpty());
+                group.stream().anyMatch(copy -> copy.published().gone().isEmpty());
         // Two containers on the host's network, or a port that a label names twice, are one backend.
-        Map<String, Member> distinct = new LinkedHashMap<>();
+        Map<String, Copy> distinct = new LinkedHashMap<>();
         group.stream()
-                .filter(member -> !anyRuns || member.published().gone().isEmpty())
-                .sorted(Comparator.comparing(Member::node)
-                        .thenComparing(
-                                member -> member.published().gone().orElse(Instant.EPOCH), Comparator.reverseOrder())
-                        .thenComparing(member -> member.published().published()))
-                .forEach(member -> distinct.putIfAbsent(
-                        member.node() + ":" + member.published().published(), member));
+                .filter(copy -> !anyRuns || copy.published().gone().isEmpty())
+                .sorted(Comparator.comparing(Copy::node)
+                        .thenComparing(copy -> copy.published().gone().orElse(Instant.EPOCH), Comparator.reverseOrder())
+                        .thenComparing(copy -> copy.published().published()))
+                .forEach(copy -> distinct.putIfAbsent(
+                        copy.node() + ":" + copy.published().published(), copy));
         return new ContainerPool(
                 List.copyOf(distinct.values()),
                 group.stream()
-                        .map(member -> member.published().since())
+                        .map(copy -> copy.published().since())
                         .min(Instant::compareTo)
                         .orElseThrow());
     }
 
     /** Returns the strictest setting for copies that any of the containers has. */
-    CopyPolicy copies() {
-        return CopyPolicy.strictest(
-                members.stream().map(member -> member.published().copyPolicy()));
+    CopyPolicy copyPolicy() {
+        return CopyPolicy.strictest(copies.stream().map(copy -> copy.published().copyPolicy()));
     }
 
     /** Returns the copies in the order in which they serve: the oldest first, if they serve one at a time. */
-    List<Member> inOrderOfTurns() {
-        return copies().takesTurns()
-                ? members.stream()
-                        .sorted(Comparator.comparing(
-                                member -> member.published().since()))
+    List<Copy> inOrderOfTurns() {
+        return copyPolicy().takesTurns()
+                ? copies.stream()
+                        .sorted(Comparator.comparing(copy -> copy.published().since()))
                         .toList()
-                : members;
+                : copies;
     }
 
     /** Returns false if all containers have stopped. */
     boolean runs() {
-        return offer().gone().isEmpty();
+        return published().gone().isEmpty();
     }
 
     List<NodeName> nodes() {
-        return members.stream().map(Member::node).distinct().toList();
+        return copies.stream().map(Copy::node).distinct().toList();
     }
 
     /** Returns the service that all containers of the pool publish. */
-    PublishedPortService offer() {
-        return members.getFirst().published();
+    PublishedPortService published() {
+        return copies.getFirst().published();
     }
 
     /**
@@ -128,15 +123,16 @@ record ContainerPool(List<Member> members, Instant since) {
     boolean hasMovedTo(ContainerPool other) {
         return !runs()
                 && other.runs()
-                && offer().isSameContainerAs(other.offer())
-                && offer().port() != other.offer().port()
+                && published().isSameContainerAs(other.published())
+                && published().port() != other.published().port()
                 && other.nodes().containsAll(nodes());
     }
 
     /** Describes the pool for the user: {@code db of the project shop on node1, node2}. */
     String description() {
-        return offer().name()
-                + offer().project()
+        return published().name()
+                + published()
+                        .project()
                         .filter(name -> !name.isEmpty())
                         .map(name -> " of the project " + name)
                         .orElse("")

@@ -37,28 +37,32 @@ public record ContainerServiceRegistrar(
     /** Returns the registry with the containers' services added; unchanged if there are none. */
     public Registry with(ContainerConflictResolver conflicts) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
-        StringBuilder mark = new StringBuilder();
+        StringBuilder fingerprint = new StringBuilder();
         conflicts.served().forEach((name, pool) -> {
             Service service = service(name, pool, conflicts);
             all.put(name, service);
-            mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());
+            fingerprint
+                    .append(name)
+                    .append(service.port())
+                    .append(service.backends())
+                    .append(service.ownBinds());
             if (service.copyPolicy().isSaid()) {
-                mark.append(service.copyPolicy());
+                fingerprint.append(service.copyPolicy());
             }
             if (service.hasPublicPort()) {
-                mark.append("public");
+                fingerprint.append("public");
             }
         });
-        return mark.isEmpty()
+        return fingerprint.isEmpty()
                 ? registry
-                : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
+                : registry.with(all, Integer.toHexString(fingerprint.toString().hashCode()));
     }
 
     private Service service(ServiceName name, ContainerPool pool, ContainerConflictResolver conflicts) {
-        PublishedPortService first = pool.offer();
+        PublishedPortService first = pool.published();
         List<Backend> backends = pool.inOrderOfTurns().stream()
-                .filter(member -> conflicts.admits(member) && isThere(member, pool))
-                .map(member -> backend(name, member))
+                .filter(copy -> conflicts.admits(copy) && isThere(copy, pool))
+                .map(copy -> backend(name, copy))
                 .toList();
         boolean bound = first.port() == 0 || ports.contains(first.port());
         Service service = Service.ofContainers(
@@ -66,52 +70,52 @@ public record ContainerServiceRegistrar(
                 first.section(),
                 first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
                 backends,
-                pool.copies(),
+                pool.copyPolicy(),
                 isPublic(pool, conflicts));
         if (backends.isEmpty()) {
             service = service.with(
-                    pool.copies(), Optional.of(ServiceTurn.none("none of its containers is running")), backends);
+                    pool.copyPolicy(), Optional.of(ServiceTurn.none("none of its containers is running")), backends);
         }
         return bound
                 ? service
-                : service.withPortConflicts(pool.members().stream()
-                        .map(member -> backend(name, member).id())
+                : service.withPortConflicts(pool.copies().stream()
+                        .map(copy -> backend(name, copy).id())
                         .toList());
     }
 
     /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
     private static boolean isPublic(ContainerPool pool, ContainerConflictResolver conflicts) {
-        List<ContainerPool.Member> admitted =
-                pool.members().stream().filter(conflicts::admits).toList();
+        List<ContainerPool.Copy> admitted =
+                pool.copies().stream().filter(conflicts::admits).toList();
         return !admitted.isEmpty()
-                && admitted.stream().allMatch(member -> member.published().publicPort());
+                && admitted.stream().allMatch(copy -> copy.published().publicPort());
     }
 
     /** A container that is gone has no backend, since any other program may listen at its address by now. */
-    private boolean isThere(ContainerPool.Member member, ContainerPool pool) {
+    private boolean isThere(ContainerPool.Copy copy, ContainerPool pool) {
         return pool.runs()
-                || (stopping.contains(member.key())
-                        && pool.members().stream()
-                                .filter(other -> other.node().equals(member.node()))
+                || (stopping.contains(copy.key())
+                        && pool.copies().stream()
+                                .filter(other -> other.node().equals(copy.node()))
                                 .limit(1)
-                                .anyMatch(member::equals));
+                                .anyMatch(copy::equals));
     }
 
-    private Backend backend(ServiceName service, ContainerPool.Member member) {
-        String host = member.node().value();
-        int port = member.published().published();
-        String address = Optional.ofNullable(nodes.get(member.node()))
+    private Backend backend(ServiceName service, ContainerPool.Copy copy) {
+        String host = copy.node().value();
+        int port = copy.published().published();
+        String address = Optional.ofNullable(nodes.get(copy.node()))
                 .flatMap(Node::address)
                 .orElse(host);
         return new Backend(
                 new BackendId(service, new Endpoint(host, port)),
-                member.node(),
+                copy.node(),
                 new Endpoint(address, port),
-                member.node().equals(self),
+                copy.node().equals(self),
                 Weight.DEFAULT,
                 Optional.empty(),
                 BackendTls.DEFAULT,
-                check(member.published().section(), registry.discovery().schedule()));
+                check(copy.published().section(), registry.discovery().schedule()));
     }
 
     /** Returns the check of a container at its published port. */

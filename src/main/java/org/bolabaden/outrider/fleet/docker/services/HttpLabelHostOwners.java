@@ -18,13 +18,14 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  * Which containers get the host name in their {@code outrider.http} label. {@link HostNameOwnershipRules} decides that,
  * also against Traefik labels that ask for the same name. Pure.
  *
- * @param offers each node's containers, without those that were refused their host name
+ * @param publishedByNode each node's containers, without those that were refused their host name
  * @param refusals the refused requests for these host names, from either kind of label
  */
 public record HttpLabelHostOwners(
-        Map<NodeName, List<PublishedPortService>> offers, List<RejectedHostNameClaim> refusals) {
-    static HttpLabelHostOwners of(Map<NodeName, List<PublishedPortService>> offers, HostNameOwnership ownership) {
-        Set<String> hosts = offers.values().stream()
+        Map<NodeName, List<PublishedPortService>> publishedByNode, List<RejectedHostNameClaim> refusals) {
+    static HttpLabelHostOwners of(
+            Map<NodeName, List<PublishedPortService>> publishedByNode, HostNameOwnership ownership) {
+        Set<String> hosts = publishedByNode.values().stream()
                 .flatMap(List::stream)
                 .map(published -> published.place().host())
                 .collect(Collectors.toSet());
@@ -33,7 +34,7 @@ public record HttpLabelHostOwners(
                 .flatMap(List::stream)
                 .map(claim -> List.of(claim.node(), claim.id(), claim.since(), claim.gone()))
                 .collect(Collectors.toSet());
-        Map<NodeName, List<PublishedPortService>> owned = new TreeMap<>(offers);
+        Map<NodeName, List<PublishedPortService>> owned = new TreeMap<>(publishedByNode);
         owned.replaceAll((node, services) -> services.stream()
                 .filter(published -> published.section() != RegistrySection.HTTP
                         || served.contains(List.of(node, published.key(), published.since(), published.gone())))

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
  * The containers that the other nodes report, divided into those that this release understands and those that it does
  * not. Pure.
  */
-public record PeerContainers(Map<NodeName, List<PublishedPortService>> said) {
+public record PeerContainers(Map<NodeName, List<PublishedPortService>> reported) {
     public Map<NodeName, List<PublishedPortService>> understood() {
-        Map<NodeName, List<PublishedPortService>> understood = new TreeMap<>(said);
+        Map<NodeName, List<PublishedPortService>> understood = new TreeMap<>(reported);
         understood.replaceAll((node, services) -> services.stream()
                 .filter(service -> service.unknownKeys().isEmpty())
                 .toList());
@@ -21,7 +21,7 @@ public record PeerContainers(Map<NodeName, List<PublishedPortService>> said) {
     }
 
     public List<NotReached> refused() {
-        return said.entrySet().stream()
+        return reported.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .filter(service -> !service.unknownKeys().isEmpty())
                         .map(service -> new NotReached(

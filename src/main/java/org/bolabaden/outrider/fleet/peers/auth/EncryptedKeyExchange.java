@@ -58,14 +58,14 @@ public final class EncryptedKeyExchange {
      * Derives the key that authenticates one request for a certificate, and from which the response's encryption key is
      * made.
      */
-    public static PeerHmacKey keyOf(PeerHmacKey token, String fingerprint, String askersKey) {
-        return token.derived("GET " + PATH, fingerprint, askersKey);
+    public static PeerHmacKey keyOf(PeerHmacKey token, String fingerprint, String requestersKey) {
+        return token.derived("GET " + PATH, fingerprint, requestersKey);
     }
 
     /** Encrypts a text for the requesting node. Returns this side's public key, a dot, and the ciphertext in base64. */
-    public String close(String text, PeerHmacKey request, PeerRequestNonces nonces, String askersKey)
+    public String close(String text, PeerHmacKey request, PeerRequestNonces nonces, String requestersKey)
             throws GeneralSecurityException {
-        byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, nonces, askersKey, publicKey())
+        byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, nonces, requestersKey, publicKey())
                 .doFinal(text.getBytes(StandardCharsets.UTF_8));
         return publicKey() + "." + Base64.getEncoder().encodeToString(sealed);
     }
@@ -84,13 +84,14 @@ public final class EncryptedKeyExchange {
         return new String(cipher.doFinal(decoded(parts[1])), StandardCharsets.UTF_8);
     }
 
-    private Cipher cipher(int mode, PeerHmacKey request, PeerRequestNonces nonces, String othersKey, String holdersKey)
+    private Cipher cipher(
+            int mode, PeerHmacKey request, PeerRequestNonces nonces, String othersKey, String respondersKey)
             throws GeneralSecurityException {
         KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
         agreement.init(own.getPrivate());
         agreement.doPhase(
                 KeyFactory.getInstance(CURVE).generatePublic(new X509EncodedKeySpec(decoded(othersKey))), true);
-        SecretKeySpec key = new SecretKeySpec(request.hkdf(agreement.generateSecret(), holdersKey), "AES");
+        SecretKeySpec key = new SecretKeySpec(request.hkdf(agreement.generateSecret(), respondersKey), "AES");
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
         cipher.updateAAD(nonces.header(request).getBytes(StandardCharsets.UTF_8));

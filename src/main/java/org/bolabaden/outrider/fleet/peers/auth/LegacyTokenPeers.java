@@ -20,7 +20,7 @@ public final class LegacyTokenPeers {
     private static final int MISSED = 3;
     // The longest gap between a peer's requests that is taken for its polling interval: the maximum of peers.interval,
     // plus a margin.
-    private static final Duration LONGEST = Duration.ofSeconds(70);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(70);
 
     private final LongSupplier nanos;
     private final Map<InetAddress, Call> calls = new LinkedHashMap<>(16, 0.75f, true);
@@ -48,7 +48,7 @@ public final class LegacyTokenPeers {
         long now = nanos.getAsLong();
         long since = Optional.ofNullable(calls.get(machine(from)))
                 .map(last -> now - last.at())
-                .filter(between -> between <= LONGEST.toNanos())
+                .filter(between -> between <= MAX_INTERVAL.toNanos())
                 .orElse(0L);
         calls.put(machine(from), new Call(key, now, Math.max(since, interval.toNanos())));
         if (calls.size() > MAX) {

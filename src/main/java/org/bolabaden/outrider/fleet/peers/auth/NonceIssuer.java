@@ -46,7 +46,7 @@ public final class NonceIssuer {
 
     /** Returns the nonce to hand out now. */
     public synchronized String current() {
-        turn();
+        rotate();
         return current.nonce();
     }
 
@@ -55,12 +55,12 @@ public final class NonceIssuer {
      * proof is right.
      */
     public synchronized boolean take(PeerRequestNonces nonces) {
-        turn();
+        rotate();
         Round asked = nonces.nonce().equals(previous.nonce()) ? previous : current;
         return nonces.nonce().equals(asked.nonce()) && asked.answered().add(nonces.random());
     }
 
-    private void turn() {
+    private void rotate() {
         long now = nanos.getAsLong();
         long age = now - current.since();
         if (age >= ROUND.toNanos()) {

@@ -32,15 +32,15 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
                     + " another machine: set the same token on that peer";
 
     /** The credentials that a request to a peer carries. */
-    public sealed interface Ask {
+    public sealed interface Credentials {
         /** The request carries no credentials, and serves to get a nonce. */
-        record Plain() implements Ask {}
+        record Plain() implements Credentials {}
 
         /** The request carries a proof of the token. */
-        record Proof(PeerRequestNonces nonces) implements Ask {}
+        record Proof(PeerRequestNonces nonces) implements Credentials {}
 
         /** The request carries the plain token. */
-        record Token() implements Ask {}
+        record Token() implements Credentials {}
     }
 
     /**
@@ -64,7 +64,7 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
         PeerAuthHandshake next();
 
         /** The request is repeated once, with these credentials. */
-        record Again(PeerAuthHandshake next, Ask ask) implements Step {}
+        record Again(PeerAuthHandshake next, Credentials credentials) implements Step {}
 
         /**
          * The reply counts as the peer's response, whatever its status.
@@ -82,17 +82,17 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
      * random value.
      */
     public record Call(String node, PeerHmacKey key, String random) {
-        private Ask.Proof with(String nonce) {
-            return new Ask.Proof(new PeerRequestNonces(node, nonce, random));
+        private Credentials.Proof with(String nonce) {
+            return new Credentials.Proof(new PeerRequestNonces(node, nonce, random));
         }
     }
 
     /** Returns the credentials for the first try of a request. */
-    public Ask first(Call call, boolean trusted) {
+    public Credentials first(Call call, boolean trusted) {
         if (earlier && trusted) {
-            return new Ask.Token();
+            return new Credentials.Token();
         }
-        return nonce.<Ask>map(call::with).orElseGet(Ask.Plain::new);
+        return nonce.<Credentials>map(call::with).orElseGet(Credentials.Plain::new);
     }
 
     /**
@@ -101,8 +101,8 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
      * @param again true if the request was already repeated, which happens only once
      * @param trusted true if the plain token may be sent to the peer now
      */
-    public Step after(Ask asked, Reply reply, Call call, boolean again, boolean trusted) {
-        if (asked instanceof Ask.Proof(PeerRequestNonces nonces) && isProven(reply, nonces, call.key())) {
+    public Step after(Credentials sent, Reply reply, Call call, boolean again, boolean trusted) {
+        if (sent instanceof Credentials.Proof(PeerRequestNonces nonces) && isProven(reply, nonces, call.key())) {
             Optional<String> following = reply.proof().map(AuthenticationInfoHeader::nonce);
             return new Step.Taken(new PeerAuthHandshake(following, false), false);
         }
@@ -111,20 +111,24 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
             PeerAuthHandshake next = new PeerAuthHandshake(fresh, false);
             // If the peer hands out the nonce that was just used, it refused the proof and not the nonce, so a second
             // try is useless.
-            boolean known = asked instanceof Ask.Proof(PeerRequestNonces question)
-                    && question.nonce().equals(fresh.get());
+            boolean known = sent instanceof Credentials.Proof(PeerRequestNonces used)
+                    && used.nonce().equals(fresh.get());
             return again || known
                     ? new Step.Refused(next, reply.status() == NOT_AUTHORIZED ? OTHER_TOKEN : UNPROVEN)
                     : new Step.Again(next, call.with(fresh.get()));
         }
         if (reply.status() == NOT_AUTHORIZED) {
             PeerAuthHandshake next = new PeerAuthHandshake(Optional.empty(), true);
-            return asked instanceof Ask.Token
+            return sent instanceof Credentials.Token
                     ? new Step.Refused(next, OTHER_TOKEN)
-                    : trusted && !again ? new Step.Again(next, new Ask.Token()) : new Step.Refused(next, WITHHELD);
+                    : trusted && !again
+                            ? new Step.Again(next, new Credentials.Token())
+                            : new Step.Refused(next, WITHHELD);
         }
         boolean good = reply.status() == OK || reply.status() == NOT_MODIFIED;
-        return good && !trusted ? new Step.Refused(this, UNPROVEN) : new Step.Taken(this, asked instanceof Ask.Token);
+        return good && !trusted
+                ? new Step.Refused(this, UNPROVEN)
+                : new Step.Taken(this, sent instanceof Credentials.Token);
     }
 
     private static boolean isProven(Reply reply, PeerRequestNonces nonces, PeerHmacKey key) {

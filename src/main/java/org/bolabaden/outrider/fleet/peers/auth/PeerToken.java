@@ -84,9 +84,9 @@ public final class PeerToken {
      */
     public PeerHmacKey keyForCertificates(Optional<Path> file) throws IOException {
         Loaded known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
-        if (known.text().length() < SecretWarnings.MIN) {
+        if (known.text().length() < SecretWarnings.MIN_TOKEN) {
             throw new IOException(
-                    "the token in peers.token_file is shorter than " + SecretWarnings.MIN + " characters");
+                    "the token in peers.token_file is shorter than " + SecretWarnings.MIN_TOKEN + " characters");
         }
         return known.key();
     }

@@ -28,18 +28,18 @@ public final class ContainerRequestedHosts {
     private final HopChoices hops;
     private final ServicesFromOutriderLabels labelled;
     private final Map<String, List<RejectedHostNameClaim>> refusedByHost;
-    private final Map<PassthroughName, PassthroughStatus> passed;
+    private final Map<PassthroughName, PassthroughStatus> passthrough;
 
     public ContainerRequestedHosts(
             HopChoices hops,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
-            List<PassthroughStatus> passed) {
+            List<PassthroughStatus> passthrough) {
         this.hops = hops;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
-        this.passed = passed.stream().collect(Collectors.toMap(PassthroughStatus::name, name -> name));
+        this.passthrough = passthrough.stream().collect(Collectors.toMap(PassthroughStatus::name, name -> name));
     }
 
     static int port(EntryPointScheme scheme) {
@@ -58,7 +58,7 @@ public final class ContainerRequestedHosts {
                         traefik.stream()
                                 .flatMap(config ->
                                         new RouterRequestedHosts(self, config, clients).all(this::refusalOfOwn)),
-                        hops.offers().entrySet().stream()
+                        hops.routesByNode().entrySet().stream()
                                 .filter(node ->
                                         traefik.isEmpty() || !node.getKey().equals(self))
                                 .flatMap(node -> ofTraefik(node.getKey(), node.getValue(), claims)),
@@ -84,7 +84,7 @@ public final class ContainerRequestedHosts {
     }
 
     private Stream<RequestedName> ofTraefik(NodeName node, NodeRoutes routes, FleetRouteClaims claims) {
-        Stream<RequestedName> home = routes.home().stream()
+        Stream<RequestedName> localOnly = routes.localOnly().stream()
                 .flatMap(router -> router.schemes().stream()
                         .map(scheme -> new RequestedName(
                                 router.host().text(),
@@ -92,21 +92,21 @@ public final class ContainerRequestedHosts {
                                 RequestedName.Source.HTTP_ROUTER,
                                 Optional.of(node),
                                 "for " + router.host(),
-                                Optional.of(atHome(node)))));
+                                Optional.of(localOnlyReason(node)))));
         return Stream.of(
                         rows(claims, claim -> claim.node().equals(node) && claim.source() == RouteClaim.Source.TRAEFIK),
-                        home,
-                        rows(claims, claim -> claim.node().equals(node) && claim.isPassed()))
+                        localOnly,
+                        rows(claims, claim -> claim.node().equals(node) && claim.isPassthrough()))
                 .flatMap(Function.identity());
     }
 
-    private static String atHome(NodeName node) {
+    private static String localOnlyReason(NodeName node) {
         return node + " keeps this route local only, so other nodes do not serve it;" + " 'outrider discovered' on "
                 + node + " says why";
     }
 
-    private Stream<RequestedName> rows(FleetRouteClaims claims, Predicate<RouteClaim> desired) {
-        return claims.all().stream().filter(desired.and(RouteClaim::runs)).flatMap(this::rows);
+    private Stream<RequestedName> rows(FleetRouteClaims claims, Predicate<RouteClaim> filter) {
+        return claims.all().stream().filter(filter.and(RouteClaim::runs)).flatMap(this::rows);
     }
 
     private Stream<RequestedName> rows(RouteClaim claim) {
@@ -116,11 +116,11 @@ public final class ContainerRequestedHosts {
                     case TCP_ROUTER -> RequestedName.Source.TCP_ROUTER;
                     case OUTRIDER -> RequestedName.Source.OWN_LABEL;
                 };
-        String asker = claim.asker().name();
+        String requester = claim.requester().name();
         Optional<String> refusal = refusal(claim);
         return ports(claim)
                 .map(port -> new RequestedName(
-                        claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
+                        claim.host().text(), port, source, Optional.of(claim.node()), requester, refusal));
     }
 
     /** Returns the ports at which the claim's clients arrive. */
@@ -133,10 +133,10 @@ public final class ContainerRequestedHosts {
 
     private Optional<String> refusal(RouteClaim claim) {
         if (claim.sharing() == RouteClaim.Sharing.LOCAL_ONLY) {
-            return Optional.of(atHome(claim.node()));
+            return Optional.of(localOnlyReason(claim.node()));
         }
-        if (claim.isPassed()) {
-            return Optional.ofNullable(passed.get(PassthroughName.ofClaim(claim)))
+        if (claim.isPassthrough()) {
+            return Optional.ofNullable(passthrough.get(PassthroughName.ofClaim(claim)))
                     .map(PassthroughStatus::reason)
                     .filter(reason -> !reason.isEmpty());
         }

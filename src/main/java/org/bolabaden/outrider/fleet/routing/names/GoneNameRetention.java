@@ -23,11 +23,11 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
                 .flatMap(this::rows)
                 .map(GoneNameRetention::request)
                 .collect(Collectors.toSet());
-        List<RequestedName> desired =
+        List<RequestedName> kept =
                 running.filter(row -> !ended.contains(request(row))).toList();
-        Set<String> known = desired.stream().map(GoneNameRetention::request).collect(Collectors.toSet());
+        Set<String> known = kept.stream().map(GoneNameRetention::request).collect(Collectors.toSet());
         return Stream.concat(
-                desired.stream(),
+                kept.stream(),
                 gone.all().stream()
                         .filter(GoneService::isDown)
                         .flatMap(this::rows)
@@ -35,7 +35,7 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
     }
 
     private static String request(RequestedName row) {
-        return row.node() + " " + row.host() + " " + row.port() + " " + row.asker();
+        return row.node() + " " + row.host() + " " + row.port() + " " + row.requester();
     }
 
     private Stream<RequestedName> rows(GoneService one) {
@@ -46,14 +46,14 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
                     case PASSED -> RequestedName.Source.TCP_ROUTER;
                     case OWN_LABEL -> RequestedName.Source.OWN_LABEL;
                 };
-        String asker = key.kind() == RouteClaimKey.Kind.OWN_LABEL ? key.host() : key.asker();
+        String requester = key.kind() == RouteClaimKey.Kind.OWN_LABEL ? key.host() : key.requester();
         return ports(one)
                 .map(port -> new RequestedName(
                         key.hasHost() ? key.host() : "",
                         port,
                         source,
                         Optional.of(one.node()),
-                        asker,
+                        requester,
                         Optional.empty()));
     }
 

@@ -10,12 +10,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param port the port at which clients arrive. 443 and 80 stand for the entry points for clients, whichever ports they
  *     have. It is 0 for a router that listens nowhere
  * @param node the node whose container or file asks; empty for services.yaml, which all nodes share
- * @param asker the name of the service, router, entry point or container
+ * @param requester the name of the service, router, entry point or container
  * @param refusal why the request is not served, in the words of the program that refused it; empty if it was not
  *     refused
  */
 public record RequestedName(
-        String host, int port, Source source, Optional<NodeName> node, String asker, Optional<String> refusal) {
+        String host, int port, Source source, Optional<NodeName> node, String requester, Optional<String> refusal) {
 
     /** What asks for a name. */
     public enum Source {
@@ -25,15 +25,16 @@ public record RequestedName(
         TLS_DOMAINS("tls.domains of"),
         OWN_LABEL("the container");
 
-        private final String words;
+        private final String description;
 
-        Source(String words) {
-            this.words = words;
+        Source(String description) {
+            this.description = description;
         }
     }
 
     /** Describes the request for the user: {@code the router shop@docker on node1}. */
     public String description() {
-        return source.words + " " + asker + node.map(name -> " on " + name).orElse("");
+        return source.description + " " + requester
+                + node.map(name -> " on " + name).orElse("");
     }
 }

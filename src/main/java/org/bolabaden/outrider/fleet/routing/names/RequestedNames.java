@@ -33,8 +33,8 @@ public record RequestedNames(List<RequestedName> rows) {
     }
 
     /** Returns what the services of services.yaml ask for. */
-    public static Stream<RequestedName> written(Registry files) {
-        return files.services().values().stream()
+    public static Stream<RequestedName> written(Registry registry) {
+        return registry.services().values().stream()
                 .filter(service -> !service.isFollowed())
                 .flatMap(service -> {
                     List<String> hosts = service.hosts().stream()

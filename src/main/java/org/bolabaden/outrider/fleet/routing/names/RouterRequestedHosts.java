@@ -59,7 +59,7 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
     }
 
     private Stream<RequestedName> domains(
-            TraefikConfigTree tls, Stream<Integer> ports, String asker, Optional<String> refusal) {
+            TraefikConfigTree tls, Stream<Integer> ports, String requester, Optional<String> refusal) {
         List<String> names = tls.at("domains").items().stream()
                 .flatMap(domain ->
                         Stream.concat(Stream.of(domain.at("main").text()), domain.at("sans").texts().stream()))
@@ -68,7 +68,7 @@ record RouterRequestedHosts(NodeName self, TraefikConfig traefik, TraefikEntryPo
                 .toList();
         return ports.flatMap(port -> names.stream()
                 .map(name -> new RequestedName(
-                        name, port, RequestedName.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
+                        name, port, RequestedName.Source.TLS_DOMAINS, Optional.of(self), requester, refusal)));
     }
 
     private Stream<Integer> ports(Router router) {

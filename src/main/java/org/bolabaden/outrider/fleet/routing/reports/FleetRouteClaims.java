@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneNote;
 import org.bolabaden.outrider.fleet.gone.RouteClaimKey;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim.Asker;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim.Guard;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.AccessControl;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Requester;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim.Requests;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim.Sharing;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim.Source;
@@ -47,10 +47,10 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                 all.add(ofRoute(node, route));
                 routes.putIfAbsent(all.getLast(), route);
             }
-            nodeRoutes.passed().claims().forEach(name -> all.add(ofPassed(node, name)));
-            nodeRoutes.passed().stopped().forEach(name -> all.add(ofStopped(node, name)));
+            nodeRoutes.passthrough().claims().forEach(name -> all.add(ofPassthrough(node, name)));
+            nodeRoutes.passthrough().stopped().forEach(name -> all.add(ofStopped(node, name)));
         });
-        containers.forEach((node, offers) -> offers.forEach(container -> all.add(ofLabel(node, container))));
+        containers.forEach((node, published) -> published.forEach(container -> all.add(ofLabel(node, container))));
         return new FleetRouteClaims(List.copyOf(all), routes);
     }
 
@@ -83,9 +83,9 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                 0,
                 node,
                 route.key(),
-                Asker.router(Source.TRAEFIK, route.router(), route.application()),
+                Requester.router(Source.TRAEFIK, route.router(), route.application()),
                 new Requests(route.rule(), all, route.whole(), priorities),
-                route.protection(),
+                route.access(),
                 route.copyPolicy(),
                 Sharing.SHARED,
                 route.since(),
@@ -98,57 +98,63 @@ public record FleetRouteClaims(List<RouteClaim> all, Map<RouteClaim, NodeRoute> 
                 container.port(),
                 node,
                 container.key(),
-                Asker.label(container.section(), container.name(), container.project()),
+                Requester.label(container.section(), container.name(), container.project()),
                 Requests.ALL,
-                Guard.NONE,
+                AccessControl.NONE,
                 container.copyPolicy(),
                 Sharing.SHARED,
                 container.since(),
                 container.gone());
     }
 
-    private static RouteClaim ofPassed(NodeName node, PassthroughRoute name) {
-        Sharing unshared = name.standing() == PassthroughRoute.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
-        Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
-        return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
-                .claim(guard, name.copyPolicy(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
+    private static RouteClaim ofPassthrough(NodeName node, PassthroughRoute name) {
+        Sharing unshared = name.state() == PassthroughRoute.State.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
+        AccessControl access = name.isProtected() ? AccessControl.OF_CONNECTIONS : AccessControl.NONE;
+        return new PassthroughClaimBuilder(node, name.name(), name.kind(), name.router(), name.priority())
+                .claim(access, name.copyPolicy(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
     }
 
     private static RouteClaim ofStopped(NodeName node, PassthroughReservation name) {
-        return new Passed(node, name.name(), name.kind(), "", name.priority())
-                .claim(Guard.OF_CONNECTIONS, CopyPolicy.UNSAID, Sharing.CLOSED, name.since(), name.gone());
+        return new PassthroughClaimBuilder(node, name.name(), name.kind(), "", name.priority())
+                .claim(AccessControl.OF_CONNECTIONS, CopyPolicy.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }
 
     /**
      * Returns the claim of a passthrough name whose router has gone. It has left its node's report, and only a gone
      * note has it.
      */
-    public RouteClaim ofMissing(NodeName node, GoneNote missing) {
-        RouteClaimKey key = missing.key();
+    public RouteClaim ofGone(NodeName node, GoneNote note) {
+        RouteClaimKey key = note.key();
         String id = key.id();
         Instant since = all.stream()
                 .filter(one ->
                         !one.runs() && one.node().equals(node) && one.id().equals(id))
                 .map(RouteClaim::since)
                 .findFirst()
-                .orElse(missing.since());
-        return new Passed(node, new PassthroughName(key.host(), key.port()), PassthroughRoute.Kind.TCP, key.asker(), 0)
-                .claim(Guard.NONE, CopyPolicy.UNSAID, Sharing.SHARED, since, missing.since());
+                .orElse(note.since());
+        return new PassthroughClaimBuilder(
+                        node,
+                        new PassthroughName(key.host(), key.port()),
+                        PassthroughRoute.Kind.TCP,
+                        key.requester(),
+                        0)
+                .claim(AccessControl.NONE, CopyPolicy.UNSAID, Sharing.SHARED, since, note.since());
     }
 
-    private record Passed(
+    private record PassthroughClaimBuilder(
             NodeName node, PassthroughName name, PassthroughRoute.Kind kind, String router, int priority) {
 
-        RouteClaim claim(Guard guard, CopyPolicy copyPolicy, Sharing sharing, Instant since, @Nullable Instant gone) {
+        RouteClaim claim(
+                AccessControl access, CopyPolicy copyPolicy, Sharing sharing, Instant since, @Nullable Instant gone) {
             Source source = kind == PassthroughRoute.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
             return new RouteClaim(
                     new ClaimedHost(name.host()),
                     name.port(),
                     node,
                     name.toString(),
-                    Asker.router(source, router, "router " + router),
+                    Requester.router(source, router, "router " + router),
                     new Requests("", true, true, Map.of(EntryPointScheme.HTTPS, priority)),
-                    guard,
+                    access,
                     copyPolicy,
                     sharing,
                     since,

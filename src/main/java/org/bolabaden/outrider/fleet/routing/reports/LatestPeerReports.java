@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 /**
  * The last reports of the peers that were heard since this process began.
  *
- * @param offers the routes and passthrough names of each; empty for a peer that answered without any
+ * @param routesByNode the routes and passthrough names of each; empty for a peer that answered without any
  * @param containers the containers with Outrider's own labels
  * @param ages what each says about the ages of claims
  * @param gone what each says about gone names
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
  * @param holders what each says about holders
  */
 public record LatestPeerReports(
-        Map<NodeName, Optional<NodeRoutes>> offers,
+        Map<NodeName, Optional<NodeRoutes>> routesByNode,
         Map<NodeName, List<PublishedPortService>> containers,
         Map<NodeName, HostOwnershipTimestampReport> ages,
         Map<NodeName, GoneReport> gone,
@@ -38,21 +38,21 @@ public record LatestPeerReports(
 
     /** Creates the reports of a fleet that has removed no node. */
     public LatestPeerReports(
-            Map<NodeName, Optional<NodeRoutes>> offers,
+            Map<NodeName, Optional<NodeRoutes>> routesByNode,
             Map<NodeName, List<PublishedPortService>> containers,
             Map<NodeName, HostOwnershipTimestampReport> ages,
             Map<NodeName, GoneReport> gone,
             Set<NodeName> unanswered) {
-        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
+        this(routesByNode, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
     }
 
     /** Returns these reports with what is known of removals. */
     public LatestPeerReports within(boolean out, Set<String> former) {
-        return new LatestPeerReports(offers, containers, ages, gone, unanswered, out, former, holders);
+        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, out, former, holders);
     }
 
     /** Returns these reports with what the peers say about holders. */
-    public LatestPeerReports with(PeerHolderReports heard) {
-        return new LatestPeerReports(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
+    public LatestPeerReports with(PeerHolderReports reports) {
+        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, removed, formerNodes, reports);
     }
 }

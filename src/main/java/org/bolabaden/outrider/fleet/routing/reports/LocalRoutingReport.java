@@ -10,11 +10,11 @@ import org.bolabaden.outrider.fleet.holders.HolderReport;
 /**
  * What this node tells its peers about the names that it has.
  *
- * @param offers its routes and passthrough names; empty if discovery is off, or its Traefik was never read
+ * @param routes its routes and passthrough names; empty if discovery is off, or its Traefik was never read
  * @param containers its containers with Outrider's own labels
  */
 public record LocalRoutingReport(
-        Optional<NodeRoutes> offers,
+        Optional<NodeRoutes> routes,
         List<PublishedPortService> containers,
         HostOwnershipTimestampReport ages,
         GoneReport gone,
@@ -25,7 +25,7 @@ public record LocalRoutingReport(
 
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(
-            Optional<NodeRoutes> offers, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
-        this(offers, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
+            Optional<NodeRoutes> routes, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
+        this(routes, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
     }
 }

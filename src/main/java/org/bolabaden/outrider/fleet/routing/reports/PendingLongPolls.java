@@ -4,7 +4,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The requests that wait until this node has a changed report for its peers. Each is released once. Thread-safe, and never blocks.
+ * The requests that wait until this node has a changed report for its peers. Each is released once. Thread-safe, and
+ * never blocks.
  */
 public final class PendingLongPolls {
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();

@@ -85,7 +85,7 @@ public record RouteHolderElectionReportJson(
                     one.revision(),
                     CopyIdJson.of(one.id()),
                     one.copyPolicy().isSaid() ? one.copyPolicy().word() : "",
-                    one.standing().word(),
+                    one.state().word(),
                     one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
                     one.names().container(),
@@ -108,8 +108,8 @@ public record RouteHolderElectionReportJson(
                                     revision,
                                     holder.read(),
                                     CopyPolicy.reported(copies),
-                                    LowerCaseEnum.of(HolderRecord.Standing.values(), standing)
-                                            .orElse(HolderRecord.Standing.HOLDS),
+                                    LowerCaseEnum.of(HolderRecord.State.values(), standing)
+                                            .orElse(HolderRecord.State.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
                                     new HolderRecord.Names(line(service), line(container)),
                                     new HolderRecord.InTurn(new NodeName(turn), turns)));

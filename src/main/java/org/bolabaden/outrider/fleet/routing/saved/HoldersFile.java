@@ -28,7 +28,7 @@ final class HoldersFile {
             RouteHolderElectionReportJson holders,
             Optional<String> boot)
             implements JsonRecord {
-        StoredHolders toLedger() {
+        StoredHolders toHolders() {
             StoredHolders stored = StoredHolders.of(
                     LowerCaseEnum.of(StoredHolders.Knowledge.values(), knowledge)
                             .orElse(StoredHolders.Knowledge.LOST),
@@ -41,7 +41,7 @@ final class HoldersFile {
     /** Reads the file. One that cannot be read is reported, and counts as lost. */
     static StoredHolders read(Path stateDirectory, EventSink events) {
         try {
-            return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(StoredHolders.UNSAVED);
+            return FILE.read(stateDirectory.resolve(NAME), Stored::toHolders).orElse(StoredHolders.UNSAVED);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage()

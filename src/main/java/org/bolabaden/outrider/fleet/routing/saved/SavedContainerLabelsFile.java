@@ -39,9 +39,9 @@ final class SavedContainerLabelsFile {
      * Reads the settings. Without an intact file, as after an upgrade, each host stays local that this node's last
      * routes kept local as a whole.
      */
-    static Map<String, CopyPolicy> read(Path stateDirectory, Optional<NodeRoutes> lastOffers) {
+    static Map<String, CopyPolicy> read(Path stateDirectory, Optional<NodeRoutes> lastRoutes) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::settings)
-                .orElseGet(() -> lastOffers.stream()
+                .orElseGet(() -> lastRoutes.stream()
                         .flatMap(SavedContainerLabelsFile::keptHosts)
                         .distinct()
                         .collect(Collectors.toMap(host -> host, _ -> CopyPolicy.THIS_NODE_ONLY)));
@@ -49,11 +49,11 @@ final class SavedContainerLabelsFile {
 
     private static Stream<String> keptHosts(NodeRoutes routes) {
         return Stream.concat(
-                routes.home().stream()
+                routes.localOnly().stream()
                         .filter(router -> router.rule().isEmpty())
                         .map(router -> router.host().text()),
-                routes.passed().claims().stream()
-                        .filter(route -> route.standing() == PassthroughRoute.Standing.OWN
+                routes.passthrough().claims().stream()
+                        .filter(route -> route.state() == PassthroughRoute.State.OWN
                                 && route.name().port() == PassthroughName.CLIENTS)
                         .map(route -> route.name().host()));
     }

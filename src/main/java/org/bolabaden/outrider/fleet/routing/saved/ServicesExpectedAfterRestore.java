@@ -32,20 +32,20 @@ public final class ServicesExpectedAfterRestore {
     private static final String NAME = "restored.json";
     private static final String OF_THE_BACKUP = "restored-from";
     private static final String OF_A_PEER = "restored-by";
-    private static final StateFile<Mark> FILE = StateFile.of(Mark.class, "a restore marker file");
+    private static final StateFile<Marker> FILE = StateFile.of(Marker.class, "a restore marker file");
 
     private ServicesExpectedAfterRestore() {}
 
     @RegisterForReflection
-    private record Mark(boolean pending) implements JsonRecord {}
+    private record Marker(boolean pending) implements JsonRecord {}
 
     /**
      * Enters the saved names among the gone ones, at the first start after a restore. Call it before the routing reads
      * its state.
      */
-    public static void keepWanted(NodeName self, Path stateDirectory, EventSink events, Instant now) {
-        Path mark = stateDirectory.resolve(NAME);
-        if (FILE.readIfIntact(mark, Mark::pending).orElse(false)) {
+    public static void keepExpected(NodeName self, Path stateDirectory, EventSink events, Instant now) {
+        Path marker = stateDirectory.resolve(NAME);
+        if (FILE.readIfIntact(marker, Marker::pending).orElse(false)) {
             SavedRouting backup = new RoutingStateStore(stateDirectory.resolve(OF_THE_BACKUP), _ -> {}).last();
             SavedRouting peer = new RoutingStateStore(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
             SavedRouting newest = knows(peer, self) ? peer : backup;
@@ -56,7 +56,7 @@ public final class ServicesExpectedAfterRestore {
                         GoneFile.write(
                                 stateDirectory,
                                 new GoneNotes(Map.of(self, names), newest.gone().forgotten()));
-                        FILE.write(mark, new Mark(false));
+                        FILE.write(marker, new Marker(false));
                     });
         }
     }

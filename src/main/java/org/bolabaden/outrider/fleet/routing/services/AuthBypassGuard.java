@@ -21,9 +21,9 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * Keeps a protected name from an open rival of another kind of label, and from one that is passed through. Among HTTP
  * routers {@link HostNameOwnershipRules} does the same. Pure, and equal on all nodes that have the same routes.
  *
- * <p>An owner with access control holds its name against the open containers of other nodes that rank below it. It goes on
- * holding for ten minutes after it has stopped, and for as long as Docker has the stopped container, so that a restart
- * opens nothing. A container that starts after the owner has stopped, or after its node has died,
+ * <p>An owner with access control holds its name against the open containers of other nodes that rank below it. It goes
+ * on holding for ten minutes after it has stopped, and for as long as Docker has the stopped container, so that a
+ * restart opens nothing. A container that starts after the owner has stopped, or after its node has died,
  * is its replacement.
  *
  * @param holds the protected owners of each name
@@ -33,16 +33,17 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
     /**
      * Finds the protected owners: the passthrough names, and the HTTPS routers that have stopped.
      *
-     * @param owners tells which nodes services.yaml forbids a host, and which are dead
+     * @param rules tells which nodes services.yaml forbids a host, and which are dead
      */
-    static AuthBypassGuard of(Stream<RouteClaim> claims, HostNameOwnershipRules owners) {
+    static AuthBypassGuard of(Stream<RouteClaim> claims, HostNameOwnershipRules rules) {
         return new AuthBypassGuard(
-                claims.filter(claim -> claim.isGuarded() && claim.sharing() != RouteClaim.Sharing.LOCAL_ONLY)
-                        .filter(claim -> claim.isPassed() || (!claim.runs() && claim.serves(EntryPointScheme.HTTPS)))
+                claims.filter(claim -> claim.isProtected() && claim.sharing() != RouteClaim.Sharing.LOCAL_ONLY)
                         .filter(claim ->
-                                owners.whyNot(claim.host().text(), claim.node()).isEmpty())
+                                claim.isPassthrough() || (!claim.runs() && claim.serves(EntryPointScheme.HTTPS)))
+                        .filter(claim ->
+                                rules.whyNot(claim.host().text(), claim.node()).isEmpty())
                         .collect(Collectors.groupingBy(PassthroughName::ofClaim)),
-                owners.nodes());
+                rules.nodes());
     }
 
     /**
@@ -62,15 +63,15 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
      * client certificates, whatever its age. It goes before a TCP router, as in one Traefik.
      */
     Optional<RejectedHostNameClaim> refusal(RouteClaim claim) {
-        if (claim.isGuarded()) {
+        if (claim.isProtected()) {
             return Optional.empty();
         }
         return holdsAgainst(claim)
                 .filter(hold -> claim.source() == RouteClaim.Source.OUTRIDER
-                        ? hold.isPassed() && hold.since().isBefore(claim.since())
+                        ? hold.isPassthrough() && hold.since().isBefore(claim.since())
                         : hold.source() == RouteClaim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
-                .map(hold -> RejectedHostNameClaim.guarded(claim, hold.node()));
+                .map(hold -> RejectedHostNameClaim.byProtectedName(claim, hold.node()));
     }
 
     /**
@@ -98,7 +99,7 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
     Map<UnavailablePassthroughCopies.Copy, NodeName> waiting(List<RouteClaim> claims) {
         Map<UnavailablePassthroughCopies.Copy, NodeName> waiting = new HashMap<>();
         claims.stream()
-                .filter(claim -> claim.isPassed() && !claim.isGuarded())
+                .filter(claim -> claim.isPassthrough() && !claim.isProtected())
                 .forEach(claim -> holdsAgainst(claim)
                         .filter(hold -> !hold.runs() && outranks(hold, claim))
                         .findFirst()
@@ -115,7 +116,7 @@ record AuthBypassGuard(Map<PassthroughName, List<RouteClaim>> holds, AbsentNodes
                 || (priority(owner) == priority(tcp) && owner.since().isBefore(tcp.since()));
     }
 
-    private static int priority(RouteClaim passed) {
-        return passed.requests().priorities().getOrDefault(EntryPointScheme.HTTPS, 0);
+    private static int priority(RouteClaim passthrough) {
+        return passthrough.requests().priorities().getOrDefault(EntryPointScheme.HTTPS, 0);
     }
 }

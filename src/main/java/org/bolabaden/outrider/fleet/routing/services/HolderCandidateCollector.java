@@ -33,13 +33,13 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 /**
  * Lists the claims of all nodes as candidates for places. Pure.
  *
- * @param files the registry of services.yaml
+ * @param registry the registry of services.yaml
  * @param withTraefik the nodes whose Traefik's routes count
  * @param docker this node's containers; empty if Docker is not asked, or has not answered this process
  */
 public record HolderCandidateCollector(
         NodeName self,
-        Registry files,
+        Registry registry,
         FleetRouteClaims claims,
         Set<NodeName> withTraefik,
         AbsentNodes nodes,
@@ -48,16 +48,16 @@ public record HolderCandidateCollector(
 
     /** Returns the candidates for all ports, and for the hosts that have a holder or ask for one. */
     public HolderCandidates all(StoredHolders known, boolean dockerRead, boolean traefikRead) {
-        List<RouteClaim> asking = asking().toList();
+        List<RouteClaim> claiming = claiming().toList();
         Set<String> hosts = known.holders().keySet().stream()
                 .map(ClaimedPlace::host)
                 .collect(Collectors.toCollection(HashSet::new));
-        asking.stream()
+        claiming.stream()
                 .filter(claim -> claim.copyPolicy().takesTurns())
                 .forEach(claim -> hosts.add(claim.host().text()));
-        HostNameOwnershipRules rules = new HostNameOwnershipRules(files, nodes);
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(registry, nodes);
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = HolderCandidates.grouped(
-                asking.stream()
+                claiming.stream()
                         .filter(claim -> !claim.hasHost()
                                 || (hosts.contains(claim.host().text())
                                         && rules.whyNot(claim.host().text(), claim.node())
@@ -71,18 +71,18 @@ public record HolderCandidateCollector(
                         .filter(place -> !place.isPort())
                         .collect(Collectors.toMap(
                                 place -> place,
-                                place -> files.discovery().of(place.host()).nodes())),
+                                place -> registry.discovery().of(place.host()).nodes())),
                 dockerRead,
                 traefikRead);
     }
 
-    private Stream<RouteClaim> asking() {
+    private Stream<RouteClaim> claiming() {
         return Stream.concat(
                 claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
                 withTraefik.stream()
                         .flatMap(node -> gone.of(node).stream()
-                                .filter(missing -> missing.key().kind() == RouteClaimKey.Kind.PASSED)
-                                .map(missing -> claims.ofMissing(node, missing))));
+                                .filter(note -> note.key().kind() == RouteClaimKey.Kind.PASSED)
+                                .map(note -> claims.ofGone(node, note))));
     }
 
     private boolean isFormerAddress(RouteClaim claim) {
@@ -109,7 +109,7 @@ public record HolderCandidateCollector(
                                 && note.place().equals(place)
                                 && note.id().node().equals(node))
                         .map(note -> note.id().application())
-                        .filter(told -> told.name().equals(application.name()))
+                        .filter(noted -> noted.name().equals(application.name()))
                         .toList());
         return running.isEmpty() ? Stream.of(application) : running.stream();
     }
@@ -117,21 +117,19 @@ public record HolderCandidateCollector(
     private HolderCandidate candidate(RouteClaim claim, ApplicationId application) {
         RouteClaimKey key = RouteClaimKey.of(claim);
         NodeName node = nodes.present(claim.node());
-        Optional<GoneNote> missing =
+        Optional<GoneNote> note =
                 gone.of(node).stream().filter(one -> one.key().equals(key)).findFirst();
-        Optional<Instant> stopped = claim.gone().or(() -> missing.map(GoneNote::since));
+        Optional<Instant> stopped = claim.gone().or(() -> note.map(GoneNote::since));
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
-        boolean over =
-                missing.filter(one -> one.absence() == GoneReason.REMOVED).isPresent()
-                        || (ended.isPresent() && gone.hasForgotten(node, key))
-                        || own.filter(states -> states.isOfOneOff(key.asker(), key.host()))
-                                .isPresent();
-        HolderCandidate.Presence idle =
-                missing.filter(GoneNote::hasNeverStarted).isPresent()
-                        ? HolderCandidate.Presence.CREATED
-                        : HolderCandidate.Presence.STOPPED;
+        boolean over = note.filter(one -> one.reason() == GoneReason.REMOVED).isPresent()
+                || (ended.isPresent() && gone.hasForgotten(node, key))
+                || own.filter(states -> states.isOfOneOff(key.requester(), key.host()))
+                        .isPresent();
+        HolderCandidate.Presence idle = note.filter(GoneNote::hasNeverStarted).isPresent()
+                ? HolderCandidate.Presence.CREATED
+                : HolderCandidate.Presence.STOPPED;
         HolderCandidate.Presence presence = stopped.isPresent() ? idle : HolderCandidate.Presence.RUNS;
         return new HolderCandidate(
                 claim,
@@ -165,13 +163,14 @@ public record HolderCandidateCollector(
     }
 
     /** Returns the ids of this node's stopped names that have to stay among its claims. */
-    public Set<String> kept(HolderStep decision) {
+    public Set<String> kept(HolderStep step) {
         Set<String> stopped = gone.waiting(self);
         return stopped.isEmpty()
                 ? Set.of()
-                : asking().filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
+                : claiming()
+                        .filter(claim -> claim.node().equals(self) && stopped.contains(claim.id()))
                         .filter(claim ->
-                                decision.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
+                                step.remembers(claim.place(), new ApplicationCopyId(self, ApplicationId.of(claim))))
                         .map(RouteClaim::id)
                         .collect(Collectors.toSet());
     }

@@ -34,7 +34,8 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * equal on all nodes that have the same routes.
  *
  * @param routes the route behind each claim by Traefik's labels
- * @param waiting the open passthrough names that wait for a stopped owner with access control, each with that owner's node
+ * @param waiting the open passthrough names that wait for a stopped owner with access control, each with that owner's
+ *     node
  */
 public record HostNameOwners(
         Map<RouteClaim, NodeRoute> routes,
@@ -45,11 +46,11 @@ public record HostNameOwners(
      * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and no
      * gone note has its container as stopped, or if some node's TLS options keep its host from being shared.
      *
-     * @param files the registry of services.yaml
+     * @param registry the registry of services.yaml
      */
     public static HostNameOwners of(
-            Registry files,
-            Map<NodeName, NodeRoutes> offers,
+            Registry registry,
+            Map<NodeName, NodeRoutes> routesByNode,
             FleetRouteClaims claims,
             AbsentNodes nodes,
             GoneNotes gone,
@@ -60,10 +61,11 @@ public record HostNameOwners(
                 .filter(since -> StoppedContainerClaimRetention.isOver(since, now)
                         && !awaited.test(claim.node(), claim.host().text()))
                 .isEmpty();
-        Set<String> closed =
-                offers.values().stream().flatMap(one -> one.closed().stream()).collect(Collectors.toSet());
-        HostNameOwnershipRules owners = new HostNameOwnershipRules(files, nodes);
-        AuthBypassGuard guarded = AuthBypassGuard.of(claims.all().stream().filter(counts), owners);
+        Set<String> closed = routesByNode.values().stream()
+                .flatMap(one -> one.closed().stream())
+                .collect(Collectors.toSet());
+        HostNameOwnershipRules rules = new HostNameOwnershipRules(registry, nodes);
+        AuthBypassGuard bypassGuard = AuthBypassGuard.of(claims.all().stream().filter(counts), rules);
         List<RouteClaim> competing = new ArrayList<>();
         List<RejectedHostNameClaim> refused = new ArrayList<>();
         Stream.concat(
@@ -72,20 +74,20 @@ public record HostNameOwners(
                         claims.all().stream()
                                 .filter(claim -> claim.source() == RouteClaim.Source.OUTRIDER && claim.hasHost()))
                 .forEach(claim -> secondCopy(claim, holders, nodes)
-                        .or(() -> guarded.refusal(claim))
+                        .or(() -> bypassGuard.refusal(claim))
                         .ifPresentOrElse(refused::add, () -> competing.add(claim)));
-        HostNameOwnership decided = owners.of(competing);
+        HostNameOwnership decided = rules.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
         List<List<RouteClaim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
         refused.addAll(decided.refused());
         return new HostNameOwners(
-                claims.routes(), new HostNameOwnership(served, refused), guarded.waiting(claims.all()));
+                claims.routes(), new HostNameOwnership(served, refused), bypassGuard.waiting(claims.all()));
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(
             RouteClaim claim, HolderOutcome holders, AbsentNodes nodes) {
         ClaimedPlace place = claim.place();
-        String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
+        String name = place.isByOwnLabel() ? place.host() : claim.requester().name();
         return holders.refusal(place, new ApplicationCopyId(nodes.present(claim.node()), ApplicationId.of(name)))
                 .map(why -> RejectedHostNameClaim.of(claim, RejectedHostNameClaim.Kind.SECOND_COPY, why.reason()));
     }

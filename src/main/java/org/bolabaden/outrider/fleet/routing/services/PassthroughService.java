@@ -61,7 +61,7 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
                 })
                 .toList();
         return new PassthroughService(
-                Service.ofContainers(name, RegistrySection.TCP, OptionalInt.of(port), backends, copies.setting()),
+                Service.ofContainers(name, RegistrySection.TCP, OptionalInt.of(port), backends, copies.copyPolicy()),
                 copies);
     }
 

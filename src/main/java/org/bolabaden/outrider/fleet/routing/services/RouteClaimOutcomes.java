@@ -37,7 +37,7 @@ public final class RouteClaimOutcomes {
     private final Set<String> refused;
     private final Map<String, ServiceName> routes = new HashMap<>();
     private final Map<Integer, Service> ports = new HashMap<>();
-    private final Map<PassthroughName, ServiceName> passed = new HashMap<>();
+    private final Map<PassthroughName, ServiceName> passthrough = new HashMap<>();
 
     public RouteClaimOutcomes(
             ConfigWithDiscoveredServices discovered,
@@ -67,7 +67,8 @@ public final class RouteClaimOutcomes {
                 .services()
                 .values()
                 .forEach(service -> service.port().ifPresent(port -> ports.put(port, service)));
-        names.forEach(name -> passed.put(name.copies().name(), name.service().name()));
+        names.forEach(
+                name -> passthrough.put(name.copies().name(), name.service().name()));
     }
 
     private static Set<String> requests(Stream<RouteClaim> claims) {
@@ -81,15 +82,15 @@ public final class RouteClaimOutcomes {
     /**
      * Returns the input from which gone names are judged.
      *
-     * @param files the registry of services.yaml
+     * @param registry the registry of services.yaml
      */
     public GoneServicesResult.Input input(
-            FleetRouteClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
+            FleetRouteClaims claims, Registry registry, Drains drains, Set<NodeName> unanswered) {
         HostNameOwnershipRules rules =
-                new HostNameOwnershipRules(files, discovered.input().nodes());
+                new HostNameOwnershipRules(registry, discovered.input().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(discovered.running().registry().services().keySet());
-        taken.addAll(passed.values());
+        taken.addAll(passthrough.values());
         return new GoneServicesResult.Input(
                 discovered.choices().self(),
                 claims.all().stream()
@@ -104,7 +105,7 @@ public final class RouteClaimOutcomes {
     }
 
     private boolean isRefused(RouteClaim claim) {
-        if (claim.isPassed()) {
+        if (claim.isPassthrough()) {
             return owners.waiting()
                             .containsKey(
                                     new UnavailablePassthroughCopies.Copy(claim.node(), PassthroughName.ofClaim(claim)))
@@ -130,7 +131,7 @@ public final class RouteClaimOutcomes {
                                 .service(new ServiceName(host))
                                 .map(Service::name)
                         : Optional.ofNullable(ports.get(claim.port())).map(Service::name);
-            case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passed.get(PassthroughName.ofClaim(claim)));
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passthrough.get(PassthroughName.ofClaim(claim)));
         };
     }
 }

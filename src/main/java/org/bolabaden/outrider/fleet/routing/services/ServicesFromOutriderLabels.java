@@ -72,7 +72,7 @@ public record ServicesFromOutriderLabels(
                 conflicts.withoutPort(),
                 conflicts.takenPorts(known.ports()),
                 conflicts.names(),
-                conflicts.unaskedPools());
+                conflicts.undeclaredPools());
     }
 
     public Optional<String> whyNotAtItsPort(RouteClaim claim) {

@@ -51,27 +51,27 @@ public record TurnApplier(HolderOutcome holders, AbsentNodes nodes) {
         }
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         all.putAll(changed);
-        String mark = changed.values().stream()
+        String fingerprint = changed.values().stream()
                 .map(service -> service.name() + " " + service.turn() + service.backends())
                 .collect(Collectors.joining());
         return new DiscoveredServicesMergeResult(
                 shared.routes(),
                 shared.unserved(),
                 shared.refused(),
-                registry.with(all, Integer.toHexString(mark.hashCode())));
+                registry.with(all, Integer.toHexString(fingerprint.hashCode())));
     }
 
     private Optional<Service> inTurn(Service service, Predicate<NodeName> binding) {
         return holders.at(ClaimedPlace.of(service))
-                .flatMap(holding -> holding.turn()
+                .flatMap(decision -> decision.turn()
                         .filter(turn -> turn.node().map(binding::test).orElse(true))
                         .flatMap(turn -> among(service, turn))
                         .map(turn -> service.with(
-                                service.copyPolicy().stricter(holding.copyPolicy()),
+                                service.copyPolicy().stricter(decision.copyPolicy()),
                                 Optional.of(turn),
                                 service.backends().stream()
                                         .sorted(Comparator.comparing(
-                                                backend -> holding.order().indexOf(nodes.present(backend.node()))))
+                                                backend -> decision.order().indexOf(nodes.present(backend.node()))))
                                         .toList())));
     }
 

@@ -43,7 +43,7 @@ public final class DynamicConfigSchema {
     private static ConfigValueType.Mapping mapping(TraefikConfigTree table, boolean mayBeEmpty) {
         Map<String, ConfigValueType> keys = new LinkedHashMap<>();
         table.keys().forEach(written -> {
-            ConfigValueType type = shape(table.at(written), written.endsWith("?"));
+            ConfigValueType type = typeOf(table.at(written), written.endsWith("?"));
             if (written.startsWith(SINCE) && type instanceof ConfigValueType.Mapping newer) {
                 TraefikVersion release = first(written.substring(SINCE.length()));
                 newer.keys().forEach((key, known) -> keys.put(key, new ConfigValueType.Since(release, known)));
@@ -62,10 +62,10 @@ public final class DynamicConfigSchema {
         return TraefikVersion.parse(whole ? release : release + ".0").orElseThrow();
     }
 
-    private static ConfigValueType shape(TraefikConfigTree form, boolean mayBeEmpty) {
+    private static ConfigValueType typeOf(TraefikConfigTree form, boolean mayBeEmpty) {
         if (form.node().isObject()) {
             return form.node().has(ANY_NAME)
-                    ? new ConfigValueType.Named(shape(form.at(ANY_NAME), false))
+                    ? new ConfigValueType.Named(typeOf(form.at(ANY_NAME), false))
                     : mapping(form, mayBeEmpty);
         }
         if (form.node().isArray()) {

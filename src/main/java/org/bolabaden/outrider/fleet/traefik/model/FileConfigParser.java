@@ -109,12 +109,12 @@ public final class FileConfigParser {
 
     private static TraefikConfig guessed(String fileName, String text) {
         Stream<String> written = RULE.matcher(text).results().map(rule -> rule.group(1));
-        boolean mayGuard = text.toLowerCase(Locale.ROOT).contains("middlewares");
+        boolean mayProtect = text.toLowerCase(Locale.ROOT).contains("middlewares");
         Stream<String> templated = TEMPLATED_HOST
                 .matcher(text)
                 .results()
                 .map(host -> host.group(1))
-                .filter(host -> mayGuard && host.contains("{{"))
+                .filter(host -> mayProtect && host.contains("{{"))
                 .map(FileConfigParser::anyValue);
         return unreadable(fileName, Stream.concat(written, templated).toList());
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 import org.bolabaden.outrider.support.observe.Version;
 
 /**
@@ -16,31 +16,31 @@ import org.bolabaden.outrider.support.observe.Version;
  */
 public record HealthCheckRuleMatcher(String host, String path, Predicate<String> mayHaveSender) {
 
-    public Answer answer(Rule rule) {
+    public Match match(Rule rule) {
         return switch (rule) {
             case Rule.All all ->
-                answers(all.parts()).min(Comparator.naturalOrder()).orElse(Answer.YES);
+                matches(all.parts()).min(Comparator.naturalOrder()).orElse(Match.YES);
             case Rule.Any any ->
-                answers(any.parts()).max(Comparator.naturalOrder()).orElse(Answer.NO);
+                matches(any.parts()).max(Comparator.naturalOrder()).orElse(Match.NO);
             case Rule.Not not ->
-                switch (answer(not.part())) {
-                    case YES -> Answer.NO;
-                    case NO -> Answer.YES;
-                    case PERHAPS -> Answer.PERHAPS;
+                switch (match(not.part())) {
+                    case YES -> Match.NO;
+                    case NO -> Match.YES;
+                    case PERHAPS -> Match.PERHAPS;
                 };
             case Rule.Matcher matcher ->
                 switch (matcher.name()) {
-                    case "method" -> matcher.argument().equalsIgnoreCase("GET") ? Answer.YES : Answer.NO;
-                    case "query", "queryregexp" -> Answer.NO;
-                    case "header", "headerregexp" -> mayHaveHeader(matcher) ? Answer.PERHAPS : Answer.NO;
-                    case "clientip" -> mayHaveSender.test(matcher.argument()) ? Answer.PERHAPS : Answer.NO;
-                    default -> matcher.answer(host, path.split("\\?", 2)[0]);
+                    case "method" -> matcher.argument().equalsIgnoreCase("GET") ? Match.YES : Match.NO;
+                    case "query", "queryregexp" -> Match.NO;
+                    case "header", "headerregexp" -> mayHaveHeader(matcher) ? Match.PERHAPS : Match.NO;
+                    case "clientip" -> mayHaveSender.test(matcher.argument()) ? Match.PERHAPS : Match.NO;
+                    default -> matcher.match(host, path.split("\\?", 2)[0]);
                 };
         };
     }
 
-    private Stream<Answer> answers(List<Rule> parts) {
-        return parts.stream().map(this::answer);
+    private Stream<Match> matches(List<Rule> parts) {
+        return parts.stream().map(this::match);
     }
 
     /** An entry point adds the forwarded headers before it chooses a router. */

@@ -10,7 +10,7 @@ public record Middleware(Protocol protocol, String name, TraefikConfigTree defin
     public static final String UNKNOWN = "unknown";
 
     // The middleware types that only change or count requests, and so keep no client out.
-    private static final Set<String> NOT_GUARDS = Set.of(
+    private static final Set<String> NO_ACCESS_CONTROL = Set.of(
             "addprefix",
             "buffering",
             "circuitbreaker",
@@ -50,9 +50,12 @@ public record Middleware(Protocol protocol, String name, TraefikConfigTree defin
         return definition.at(type());
     }
 
-    /** Returns true if the middleware may keep a client out: authentication, an address list, a plugin or anything unknown. */
-    public boolean guards() {
-        return !NOT_GUARDS.contains(type());
+    /**
+     * Returns true if the middleware may keep a client out: authentication, an address list, a plugin or anything
+     * unknown.
+     */
+    public boolean controlsAccess() {
+        return !NO_ACCESS_CONTROL.contains(type());
     }
 
     /** Returns true if the middleware answers with a redirect. */

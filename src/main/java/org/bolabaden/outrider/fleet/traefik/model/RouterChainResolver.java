@@ -16,9 +16,9 @@ import org.bolabaden.outrider.fleet.traefik.model.RouterChain.Step;
  * service, and is never left out silently.
  */
 public final class RouterChainResolver {
-    private static final int DEEPEST = 10;
+    private static final int MAX_DEPTH = 10;
     private static final int MAX_CHAINS = 100;
-    private static final int MAX_PASSAGES = 1_000;
+    private static final int MAX_PATHS = 1_000;
 
     private final TraefikConfig config;
     private final Map<String, List<Router>> children = new HashMap<>();
@@ -40,7 +40,7 @@ public final class RouterChainResolver {
      *
      * @param entryPoint its name; one that the configuration does not have adds no middlewares
      */
-    public List<RouterChain> passages(Router root, String entryPoint) {
+    public List<RouterChain> chainsOf(Router root, String entryPoint) {
         EntryPoint known = config.entryPoints().get(entryPoint);
         List<String> defaults = known != null && root.protocol() == Protocol.HTTP
                 ? known.middlewares().stream().map(root::qualify).toList()
@@ -66,7 +66,7 @@ public final class RouterChainResolver {
             found.add(chain);
         }
         for (Router child : next) {
-            if (chain.routers().size() >= DEEPEST || found.size() >= MAX_PASSAGES) {
+            if (chain.routers().size() >= MAX_DEPTH || found.size() >= MAX_PATHS) {
                 found.add(chain.with(List.of(new Step(
                         Middleware.unknown(Protocol.HTTP, child.name()), Source.ROUTER, router.name(), child.name()))));
                 return;
@@ -81,7 +81,7 @@ public final class RouterChainResolver {
             found.add(before.with(TraefikService.unknown(protocol, name)));
             return;
         }
-        if (before.services().size() >= DEEPEST || found.size() >= MAX_PASSAGES) {
+        if (before.services().size() >= MAX_DEPTH || found.size() >= MAX_PATHS) {
             // Stop at the limit of depth or of paths. The rest may have middlewares, so an unknown middleware stands
             // for them.
             found.add(before.with(TraefikService.unknown(protocol, name))
@@ -133,7 +133,7 @@ public final class RouterChainResolver {
             if (!middleware.type().equals("chain")) {
                 return Stream.of(middleware);
             }
-            if (depth >= DEEPEST || ++opened > MAX_CHAINS) {
+            if (depth >= MAX_DEPTH || ++opened > MAX_CHAINS) {
                 return Stream.of(Middleware.unknown(protocol, name));
             }
             return middleware.settings().at("middlewares").texts().stream()

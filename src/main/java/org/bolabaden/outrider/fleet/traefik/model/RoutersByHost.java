@@ -15,7 +15,7 @@ public final class RoutersByHost {
     private final List<Router> all;
     // Both hold positions in that list.
     private final Map<String, List<Integer>> naming = new HashMap<>();
-    private final List<Integer> wide = new ArrayList<>();
+    private final List<Integer> wildcards = new ArrayList<>();
 
     public RoutersByHost(List<Router> routers) {
         all = List.copyOf(routers);
@@ -26,7 +26,7 @@ public final class RoutersByHost {
 
     private void index(int position, Optional<Rule> rule) {
         if (rule.isEmpty() || rule.get().takesUnnamedHosts() || HostPatterns.hasWildcard(rule.get())) {
-            wide.add(position);
+            wildcards.add(position);
             return;
         }
         rule.get()
@@ -47,7 +47,8 @@ public final class RoutersByHost {
      */
     public Stream<Router> concerning(String host) {
         return Stream.concat(
-                        naming.getOrDefault(RuleMatcherEvaluator.canonical(host), List.of()).stream(), wide.stream())
+                        naming.getOrDefault(RuleMatcherEvaluator.canonical(host), List.of()).stream(),
+                        wildcards.stream())
                 .sorted()
                 .map(all::get);
     }

@@ -22,7 +22,7 @@ public sealed interface Rule {
     }
 
     /** Whether a rule takes a request. */
-    enum Answer {
+    enum Match {
         NO,
         /** The result depends on more than the request's host and path. */
         PERHAPS,
@@ -160,8 +160,8 @@ public sealed interface Rule {
     }
 
     /** Whether the rule takes a request for that host and path. */
-    default Answer answer(String host, String path) {
-        return RulePathMatcher.answer(this, host, path);
+    default Match match(String host, String path) {
+        return RulePathMatcher.match(this, host, path);
     }
 
     /** Returns true if the rule singles out that path, and takes nothing below it. A request for it may start a job. */

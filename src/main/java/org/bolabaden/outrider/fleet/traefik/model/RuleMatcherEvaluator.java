@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.checks.RegexSizeEstimator;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Matcher;
 
 /** Evaluates a single matcher of Traefik 3 for a host or a path. */
@@ -56,7 +56,7 @@ final class RuleMatcherEvaluator {
     private static boolean isSafeToCompile(String pattern) {
         boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
         return pattern.length() <= MAX_PATTERN
-                && RegexSizeEstimator.of(pattern) <= RegexSizeEstimator.MAX
+                && RegexSizeEstimator.of(pattern) <= RegexSizeEstimator.MAX_STEPS
                 && !(beyondAscii && pattern.contains("(?"));
     }
 
@@ -72,23 +72,23 @@ final class RuleMatcherEvaluator {
                     ? RuleHostCoverage.ALL
                     : RuleHostCoverage.PATHS;
         }
-        return switch (answer(matcher, host, "/")) {
+        return switch (match(matcher, host, "/")) {
             case YES -> RuleHostCoverage.ALL;
             case PERHAPS -> RuleHostCoverage.SOME;
             case NO -> RuleHostCoverage.NOTHING;
         };
     }
 
-    static Answer answer(Matcher matcher, String host, String path) {
+    static Match match(Matcher matcher, String host, String path) {
         String argument = matcher.argument();
         return switch (matcher.name()) {
             case "host" -> ofName(canonical(argument), host);
-            case "hostsni" -> argument.equals("*") ? Answer.YES : ofName(canonical(argument), host);
+            case "hostsni" -> argument.equals("*") ? Match.YES : ofName(canonical(argument), host);
             case "hostregexp", "hostsniregexp" -> find(matcher, host);
             case "path" -> of(path.equals(argument));
             case "pathprefix" -> of(path.startsWith(argument));
             case "pathregexp" -> find(matcher, path);
-            default -> Answer.PERHAPS;
+            default -> Match.PERHAPS;
         };
     }
 
@@ -97,23 +97,23 @@ final class RuleMatcherEvaluator {
      * names that begin with a star and matches nothing by them, while 3.8 knows {@code **.example.org}. So they perhaps
      * take every name with that ending.
      */
-    private static Answer ofName(String name, String host) {
+    private static Match ofName(String name, String host) {
         if (name.startsWith("*.")) {
             int dot = host.indexOf('.');
             return of(dot >= 0 && host.substring(dot).equals(name.substring(1)));
         }
         if (name.startsWith("*")) {
-            return host.endsWith(name.substring(name.lastIndexOf('*') + 1)) ? Answer.PERHAPS : Answer.NO;
+            return host.endsWith(name.substring(name.lastIndexOf('*') + 1)) ? Match.PERHAPS : Match.NO;
         }
         return of(name.equals(host));
     }
 
-    private static Answer find(Matcher matcher, String text) {
-        return matcher.pattern().map(pattern -> of(pattern.isFoundIn(text))).orElse(Answer.PERHAPS);
+    private static Match find(Matcher matcher, String text) {
+        return matcher.pattern().map(pattern -> of(pattern.isFoundIn(text))).orElse(Match.PERHAPS);
     }
 
-    private static Answer of(boolean matches) {
-        return matches ? Answer.YES : Answer.NO;
+    private static Match of(boolean matches) {
+        return matches ? Match.YES : Match.NO;
     }
 
     static String canonical(String host) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class RuleParser {
     // The limit on nesting is deeper than any real rule, and far from a stack overflow.
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
     private static final String GO_ESCAPES = "abfnrtvxuU01234567";
     private static final Pattern NAME_LIKE =
             Pattern.compile("(?:\\*\\*?|(?<![A-Za-z0-9_-])[A-Za-z0-9_-]++)(?:\\.[A-Za-z0-9_-]++)++");
@@ -55,7 +55,7 @@ final class RuleParser {
     }
 
     private Rule alternatives() {
-        if (++depth > DEEPEST) {
+        if (++depth > MAX_DEPTH) {
             throw wrong("nested too deep");
         }
         List<Rule> any = new ArrayList<>();

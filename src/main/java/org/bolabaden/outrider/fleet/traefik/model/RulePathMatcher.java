@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 
 /** Tests whether a Traefik router's rule matches a host and a path, and finds an example path that it matches. */
 final class RulePathMatcher {
@@ -12,29 +12,29 @@ final class RulePathMatcher {
 
     private RulePathMatcher() {}
 
-    static Answer answer(Rule rule, String host, String path) {
+    static Match match(Rule rule, String host, String path) {
         return switch (rule) {
-            case Rule.All all -> joined(all.parts(), Answer.YES, Answer.NO, host, path);
-            case Rule.Any any -> joined(any.parts(), Answer.NO, Answer.YES, host, path);
+            case Rule.All all -> joined(all.parts(), Match.YES, Match.NO, host, path);
+            case Rule.Any any -> joined(any.parts(), Match.NO, Match.YES, host, path);
             case Rule.Not not ->
-                switch (answer(not.part(), host, path)) {
-                    case YES -> Answer.NO;
-                    case PERHAPS -> Answer.PERHAPS;
-                    case NO -> Answer.YES;
+                switch (match(not.part(), host, path)) {
+                    case YES -> Match.NO;
+                    case PERHAPS -> Match.PERHAPS;
+                    case NO -> Match.YES;
                 };
-            case Rule.Matcher matcher -> RuleMatcherEvaluator.answer(matcher, host, path);
+            case Rule.Matcher matcher -> RuleMatcherEvaluator.match(matcher, host, path);
         };
     }
 
     /** Stops at the first part that decides, so that the other parts' patterns are not tried. */
-    private static Answer joined(List<Rule> parts, Answer neutral, Answer deciding, String host, String path) {
-        Answer whole = neutral;
+    private static Match joined(List<Rule> parts, Match neutral, Match deciding, String host, String path) {
+        Match whole = neutral;
         for (Rule part : parts) {
-            Answer response = answer(part, host, path);
-            if (response == deciding) {
+            Match match = match(part, host, path);
+            if (match == deciding) {
                 return deciding;
             }
-            whole = response == neutral ? whole : response;
+            whole = match == neutral ? whole : match;
         }
         return whole;
     }
@@ -49,14 +49,14 @@ final class RulePathMatcher {
                                 .filter(path -> path.startsWith("/")))
                 .sorted(Comparator.comparing(path -> isExact(rule, host, path)))
                 .toList();
-        return Stream.of(Answer.YES, Answer.PERHAPS)
-                .flatMap(desired -> paths.stream().filter(path -> answer(rule, host, path) == desired))
+        return Stream.of(Match.YES, Match.PERHAPS)
+                .flatMap(expected -> paths.stream().filter(path -> match(rule, host, path) == expected))
                 .findFirst();
     }
 
     static boolean isExact(Rule rule, String host, String path) {
-        return answer(rule, host, path) != Answer.NO
-                && (answer(rule, host, path.replaceFirst("/$", "") + UNUSED_PATH) == Answer.NO
+        return match(rule, host, path) != Match.NO
+                && (match(rule, host, path.replaceFirst("/$", "") + UNUSED_PATH) == Match.NO
                         || rule.matchers()
                                 .anyMatch(matcher -> matcher.name().equals("path")
                                         && matcher.argument().equals(path)));

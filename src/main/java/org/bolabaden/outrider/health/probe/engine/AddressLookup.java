@@ -23,28 +23,28 @@ record AddressLookup(
         scheduled.startedNanos = now;
         scheduled.dnsNanos = 0;
         switch (proxied.find(scheduled, now).orElse(null)) {
-            case Resolver.Answer.Pending pending ->
+            case Resolver.Result.Pending pending ->
                 await(scheduled, pending.lookup(), now, then -> find(scheduled, then));
-            case Resolver.Answer.Failed failed
+            case Resolver.Result.Failed failed
             when failed.word().equals(FailureReason.LOOPBACK) -> checks.unresolved(scheduled, failed.word(), now);
-            case null, default -> look(scheduled, now);
+            case null, default -> lookUp(scheduled, now);
         }
     }
 
-    private void look(ScheduledCheck scheduled, long now) {
+    private void lookUp(ScheduledCheck scheduled, long now) {
         if (scheduled.prepared.literal.isPresent()) {
             checks.arrived(scheduled, now);
             return;
         }
         String checked = scheduled.prepared.address.host();
         switch (resolver.find(checked, now)) {
-            case Resolver.Answer.Pending pending ->
+            case Resolver.Result.Pending pending ->
                 await(
                         scheduled,
                         pending.lookup(),
                         now,
-                        then -> answered(scheduled, resolver.find(checked, then), then));
-            case Resolver.Answer known -> answered(scheduled, known, now);
+                        then -> onResult(scheduled, resolver.find(checked, then), then));
+            case Resolver.Result known -> onResult(scheduled, known, now);
         }
     }
 
@@ -69,11 +69,11 @@ record AddressLookup(
         });
     }
 
-    private void answered(ScheduledCheck scheduled, Resolver.Answer response, long now) {
-        switch (response) {
-            case Resolver.Answer.Found found -> checks.resolved(scheduled, found.addresses(), now);
-            case Resolver.Answer.Failed failed -> checks.unresolved(scheduled, failed.word(), now);
-            case Resolver.Answer.Pending pending -> checks.unresolved(scheduled, "failed", now);
+    private void onResult(ScheduledCheck scheduled, Resolver.Result result, long now) {
+        switch (result) {
+            case Resolver.Result.Found found -> checks.resolved(scheduled, found.addresses(), now);
+            case Resolver.Result.Failed failed -> checks.unresolved(scheduled, failed.word(), now);
+            case Resolver.Result.Pending pending -> checks.unresolved(scheduled, "failed", now);
         }
     }
 }

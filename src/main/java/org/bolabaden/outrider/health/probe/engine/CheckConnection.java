@@ -27,16 +27,16 @@ final class CheckConnection extends CheckStepWithDeadline {
 
     private record Connecting() implements Stage {}
 
-    private record Handshaking(TlsConnection wire, Prober conversation) implements Stage {}
+    private record Handshaking(TlsConnection connection, Prober prober) implements Stage {}
 
-    private record Talking(Connection wire, Prober conversation) implements Stage {}
+    private record Talking(Connection connection, Prober prober) implements Stage {}
 
     private record Sending(Talking talking, ByteBuffer rest) implements Stage {}
 
     private record Preparing(Talking talking) implements Stage {}
 
     /** A port check has connected, and now waits to see whether the peer hangs up. */
-    private record Staying(TcpCheckWaitForClosePolicy watch) implements Stage {}
+    private record Staying(TcpCheckWaitForClosePolicy closePolicy) implements Stage {}
 
     private record Ended() implements Stage {}
 
@@ -61,30 +61,29 @@ final class CheckConnection extends CheckStepWithDeadline {
     ProbeResultDetails details = ProbeResultDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
-    private final @Nullable TcpCheckWaitForClosePolicy watch;
+    private final @Nullable TcpCheckWaitForClosePolicy closePolicy;
 
     /** Set only for a check that goes through a node's edge. */
-    private final @Nullable TraefikHandshakeLatencyTracker edge;
+    private final @Nullable TraefikHandshakeLatencyTracker handshakes;
 
-    private final ProbeLoop host;
-    private CheckSocket channel;
-    private Prober.@Nullable Source conversations;
+    private final ProbeLoop loop;
+    private CheckSocket socket;
+    private Prober.@Nullable Source probers;
     private Stage stage = CONNECTING;
     private final Runnable whenReady;
     private long stepNanos;
 
-    CheckConnection(
-            ScheduledCheck scheduled, Optional<InetSocketAddress> address, CheckSocket channel, ProbeLoop host) {
+    CheckConnection(ScheduledCheck scheduled, Optional<InetSocketAddress> address, CheckSocket socket, ProbeLoop loop) {
         super(scheduled);
         this.prepared = scheduled.prepared;
-        this.conversations = prepared.conversations;
+        this.probers = prepared.probers;
         this.address = address;
-        this.channel = channel;
-        this.host = host;
-        this.whenReady = () -> host.ready(this);
-        this.watch = prepared.asksForPortAlone() ? scheduled.hangUpsAt(address.orElseThrow()) : null;
-        this.edge = TraefikHandshakeLatencyTracker.of(scheduled);
-        this.openedNanos = host.now();
+        this.socket = socket;
+        this.loop = loop;
+        this.whenReady = () -> loop.ready(this);
+        this.closePolicy = prepared.asksForPortAlone() ? scheduled.closePolicyAt(address.orElseThrow()) : null;
+        this.handshakes = TraefikHandshakeLatencyTracker.of(scheduled);
+        this.openedNanos = loop.now();
         this.stepNanos = openedNanos;
     }
 
@@ -95,7 +94,7 @@ final class CheckConnection extends CheckStepWithDeadline {
                 setOptions();
             }
             // A UDP socket is connected too: it then hears only this peer, and learns when the port is closed.
-            if (channel.connect() || (needsNoWaiting() && channel.finishConnect())) {
+            if (socket.connect() || (needsNoWaiting() && socket.finishConnect())) {
                 connected();
             } else {
                 await(Readiness.CONNECTED);
@@ -108,33 +107,33 @@ final class CheckConnection extends CheckStepWithDeadline {
      * {@code connect} returns "in progress", so the socket need not be polled at all.
      */
     private boolean needsNoWaiting() {
-        return watch != null && !watch.isDue();
+        return closePolicy != null && !closePolicy.isDue();
     }
 
     private void setOptions() throws IOException {
-        boolean toStay = watch != null && watch.isDue();
+        boolean toStay = closePolicy != null && closePolicy.isDue();
         if (!toStay) {
             // Closing with a reset keeps checks from using up all ports in TIME_WAIT. The few checks that wait for a
             // hang-up close normally, since a server that has accepted would log the reset as an error.
-            channel.set(CheckSocket.Flag.RESET_ON_CLOSE);
+            socket.set(CheckSocket.Flag.RESET_ON_CLOSE);
         }
         if (!toStay && prepared.speaksFirst()) {
             // The ACK that ends the handshake goes with our first bytes, or with the reset if there are none. This
             // saves a packet, and a server never sees the connection of a plain port check.
-            channel.set(CheckSocket.Flag.DELAY_ACKNOWLEDGEMENT);
+            socket.set(CheckSocket.Flag.DELAY_ACKNOWLEDGEMENT);
         }
         if (prepared.tls != null || prepared.proxyProtocol != 0) {
             // TLS and the PROXY header send several small packets, for which Nagle's algorithm and a delayed ACK cost
             // 40 ms.
-            channel.set(CheckSocket.Flag.NO_DELAY);
+            socket.set(CheckSocket.Flag.NO_DELAY);
         }
     }
 
     /** Continues the check on a new connection, as after a redirect. */
     void restart(CheckSocket other, Prober.Source next) {
         abandon();
-        channel = other;
-        conversations = next;
+        socket = other;
+        probers = next;
         stage = CONNECTING;
         lap();
         start();
@@ -148,7 +147,7 @@ final class CheckConnection extends CheckStepWithDeadline {
     /** Builds the check's result; {@code failure} is null if it passed. */
     ProbeResult result(@Nullable FailureReason failure) {
         // A port check's duration ends with the connect; the wait for a hang-up says nothing of the server's speed.
-        long taken = watch != null && failure == null ? connectNanos : host.now() - openedNanos;
+        long taken = closePolicy != null && failure == null ? connectNanos : loop.now() - openedNanos;
         long total = scheduled.dnsNanos + taken;
         return new ProbeResult(
                 scheduled.startedAt,
@@ -162,17 +161,17 @@ final class CheckConnection extends CheckStepWithDeadline {
     @Override
     void onTimeout(long now) {
         if (stage instanceof Staying staying) {
-            staying.watch.stayed();
+            staying.closePolicy.stayed();
             end(null);
             return;
         }
-        if (stage instanceof Handshaking && edge != null) {
+        if (stage instanceof Handshaking && handshakes != null) {
             // Giving up on a busy edge would waste its signature, and blame the container.
-            if (now - openedNanos < prepared.maxWaitNanos && edge.isQueued(prepared.timeoutNanos)) {
-                host.running().prolong(this, now + prepared.timeoutNanos);
+            if (now - openedNanos < prepared.maxWaitNanos && handshakes.isQueued(prepared.timeoutNanos)) {
+                loop.running().prolong(this, now + prepared.timeoutNanos);
                 return;
             }
-            edge.timedOut(now);
+            handshakes.timedOut(now);
         }
         if (prepared.overDatagrams() && firstByteNanos == 0) {
             details = ProbeResultDetails.SILENCE;
@@ -193,10 +192,10 @@ final class CheckConnection extends CheckStepWithDeadline {
     void abandon() {
         stage = ENDED;
         try {
-            channel.close();
+            socket.close();
         } catch (IOException e) {
             // The descriptor is released even if close() fails, and the check's result stands.
-            assert !channel.isOpen();
+            assert !socket.isOpen();
         }
     }
 
@@ -219,7 +218,7 @@ final class CheckConnection extends CheckStepWithDeadline {
     private void proceed() throws IOException {
         switch (stage) {
             case Connecting connecting -> {
-                if (channel.finishConnect()) {
+                if (socket.finishConnect()) {
                     connected();
                 }
             }
@@ -227,7 +226,7 @@ final class CheckConnection extends CheckStepWithDeadline {
             case Talking talking -> read(talking);
             case Sending sending -> send(sending);
             case Preparing preparing -> introduce(preparing.talking);
-            case Staying staying -> hear(staying.watch);
+            case Staying staying -> readAfterConnect(staying.closePolicy);
             case Ended ended -> {}
         }
     }
@@ -235,45 +234,45 @@ final class CheckConnection extends CheckStepWithDeadline {
     private void connected() throws IOException {
         long connect = lap();
         connectNanos += connect;
-        if (edge != null) {
-            edge.connected(connect, prepared.tls != null);
+        if (handshakes != null) {
+            handshakes.connected(connect, prepared.tls != null);
         }
         if (prepared.isPatient()) {
-            host.running().prolong(this, at() + ROUND_TRIPS * connectNanos);
+            loop.running().prolong(this, at() + ROUND_TRIPS * connectNanos);
         }
         if (prepared.proxyProtocol != 0 && !prepared.overDatagrams()) {
-            ProxyProtocolHeader.send(prepared.proxyProtocol, channel, address.orElseThrow());
+            ProxyProtocolHeader.send(prepared.proxyProtocol, socket, address.orElseThrow());
         }
-        Prober.Source source = conversations;
+        Prober.Source source = probers;
         ExpectedTlsIdentity tls = prepared.tls;
-        if (watch != null) {
-            stay(watch);
+        if (closePolicy != null) {
+            stay(closePolicy);
         } else if (source == null) {
             end(null);
         } else if (tls == null) {
-            introduce(new Talking(new Connection.Plain(channel), source.begin()));
+            introduce(new Talking(new Connection.Plain(socket), source.begin()));
         } else {
-            TlsConnection wire = new TlsConnection(channel, () -> host.tls.engine(tls, prepared.address.port()));
-            handshake(new Handshaking(wire, source.begin()));
+            TlsConnection connection = new TlsConnection(socket, () -> loop.tls.engine(tls, prepared.address.port()));
+            handshake(new Handshaking(connection, source.begin()));
         }
     }
 
-    private void stay(TcpCheckWaitForClosePolicy peer) throws IOException {
-        if (peer.isDue()) {
-            stage = new Staying(peer);
-            long until = host.now() + connectNanos + HANGS_UP_WITHIN;
-            host.running().hasten(this, peer.isProven() ? CheckSchedule.nextStep(until) : until);
+    private void stay(TcpCheckWaitForClosePolicy policy) throws IOException {
+        if (policy.isDue()) {
+            stage = new Staying(policy);
+            long until = loop.now() + connectNanos + HANGS_UP_WITHIN;
+            loop.running().hasten(this, policy.isProven() ? CheckSchedule.nextStep(until) : until);
             await(Readiness.READABLE);
         } else {
-            peer.connected();
+            policy.connected();
             end(null);
         }
     }
 
-    private void hear(TcpCheckWaitForClosePolicy peer) throws IOException {
-        int read = channel.read(host.scratch.clear());
+    private void readAfterConnect(TcpCheckWaitForClosePolicy policy) throws IOException {
+        int read = socket.read(loop.scratch.clear());
         if (read > 0) {
-            peer.spoke();
+            policy.spoke();
             end(null);
         } else if (read < 0) {
             end(new FailureReason(Kind.RESET));
@@ -282,65 +281,65 @@ final class CheckConnection extends CheckStepWithDeadline {
 
     private void handshake(Handshaking handshaking) throws IOException {
         stage = handshaking;
-        if (edge != null) {
-            edge.goesOn(host.now());
+        if (handshakes != null) {
+            handshakes.goesOn(loop.now());
         }
-        switch (handshaking.wire.handshake(host.scratch)) {
+        switch (handshaking.connection.handshake(loop.scratch)) {
             case READABLE -> {
-                if (edge != null) {
-                    edge.waits(host.now());
+                if (handshakes != null) {
+                    handshakes.waits(loop.now());
                 }
                 await(Readiness.READABLE);
             }
             case WRITABLE -> await(Readiness.WRITABLE);
             case TASK -> {
                 await(Readiness.NOTHING);
-                host.offLoop(this, handshaking.wire::task);
+                loop.offLoop(this, handshaking.connection::task);
             }
             case NOTHING_MORE -> {
                 tlsNanos += lap();
-                if (edge != null) {
-                    edge.answered();
+                if (handshakes != null) {
+                    handshakes.answered();
                 }
-                details = ProbeResultDetails.certificate(handshaking.wire.certificateExpiry());
-                introduce(new Talking(handshaking.wire, handshaking.conversation));
+                details = ProbeResultDetails.certificate(handshaking.connection.certificateExpiry());
+                introduce(new Talking(handshaking.connection, handshaking.prober));
             }
         }
     }
 
     private void introduce(Talking talking) throws IOException {
         stage = talking;
-        NextProberAction turn = talking.conversation.connected(scheduled.startedAt, details);
-        follow(talking, turn);
-        if (turn instanceof NextProberAction.Listen && talking.wire instanceof TlsConnection) {
+        NextProberAction action = talking.prober.connected(scheduled.startedAt, details);
+        follow(talking, action);
+        if (action instanceof NextProberAction.Listen && talking.connection instanceof TlsConnection) {
             // The peer's first bytes may have arrived with the end of the TLS handshake.
             read(talking);
         }
     }
 
-    private void follow(Talking talking, NextProberAction turn) throws IOException {
-        status = talking.conversation.status();
-        switch (turn) {
+    private void follow(Talking talking, NextProberAction action) throws IOException {
+        status = talking.prober.status();
+        switch (action) {
             case NextProberAction.Listen listen -> await(Readiness.READABLE);
             case NextProberAction.Say say -> say(talking, say);
             case NextProberAction.Prepare prepare -> {
                 stage = new Preparing(talking);
                 await(Readiness.NOTHING);
-                host.offLoop(this, prepare.work());
+                loop.offLoop(this, prepare.work());
             }
             case NextProberAction.Passed passed -> end(null);
-            case NextProberAction.Reconnect again -> host.running().reconnect(this, again.next());
+            case NextProberAction.Reconnect again -> loop.running().reconnect(this, again.next());
             case NextProberAction.Failed failed -> end(failed.reason());
         }
     }
 
     private void say(Talking talking, NextProberAction.Say request) throws IOException {
         // The kernel takes native memory without another copy. The rare request that does not fit uses the heap.
-        boolean fits = request.length() <= host.scratch.capacity();
-        ByteBuffer bytes = fits ? host.scratch.clear() : ByteBuffer.allocate(request.length());
+        boolean fits = request.length() <= loop.scratch.capacity();
+        ByteBuffer bytes = fits ? loop.scratch.clear() : ByteBuffer.allocate(request.length());
         request.writeTo(bytes);
         bytes.flip();
-        if (talking.wire.write(bytes)) {
+        if (talking.connection.write(bytes)) {
             listen(talking);
             return;
         }
@@ -350,7 +349,7 @@ final class CheckConnection extends CheckStepWithDeadline {
     }
 
     private void send(Sending sending) throws IOException {
-        if (sending.talking.wire.write(sending.rest)) {
+        if (sending.talking.connection.write(sending.rest)) {
             listen(sending.talking);
         }
     }
@@ -359,42 +358,42 @@ final class CheckConnection extends CheckStepWithDeadline {
         stage = talking;
         lap();
         if (prepared.isPatient()) {
-            host.running().prolong(this, stepNanos + prepared.maxWaitNanos);
+            loop.running().prolong(this, stepNanos + prepared.maxWaitNanos);
         }
         await(Readiness.READABLE);
     }
 
     private void read(Talking talking) throws IOException {
-        ByteBuffer response = host.scratch.clear();
-        int read = talking.wire.read(response);
+        ByteBuffer response = loop.scratch.clear();
+        int read = talking.connection.read(response);
         if (read == 0) {
             return;
         }
         if (read > 0 && firstByteNanos == 0) {
             firstByteNanos = lap();
         }
-        follow(talking, read < 0 ? talking.conversation.endOfStream() : talking.conversation.received(response.flip()));
+        follow(talking, read < 0 ? talking.prober.endOfStream() : talking.prober.received(response.flip()));
     }
 
     private void await(Readiness readiness) throws IOException {
-        channel.await(readiness, whenReady);
+        socket.await(readiness, whenReady);
     }
 
     private long lap() {
-        long now = host.now();
+        long now = loop.now();
         long lap = now - stepNanos;
         stepNanos = now;
         return lap;
     }
 
     private void end(@Nullable FailureReason failure) {
-        if (watch != null && failure != null) {
-            watch.failed();
+        if (closePolicy != null && failure != null) {
+            closePolicy.failed();
         }
-        if (edge != null && failure != null && stage instanceof Connecting) {
-            edge.missed();
+        if (handshakes != null && failure != null && stage instanceof Connecting) {
+            handshakes.missed();
         }
         abandon();
-        host.running().ended(this, failure);
+        loop.running().ended(this, failure);
     }
 }

@@ -19,9 +19,9 @@ final class CheckSchedule {
 
     // Checks are grouped in steps of at most 17 ms: those that start together wait for each other, which must not show
     // in their latency.
-    private static final long WIDEST_STEP = 1 << 24;
+    private static final long MAX_STEP = 1 << 24;
 
-    private final Map<BackendId, ScheduledCheck> targets = new HashMap<>();
+    private final Map<BackendId, ScheduledCheck> byBackend = new HashMap<>();
     private final DueTimePriorityQueue<ScheduledCheck> due = new DueTimePriorityQueue<>();
     private final Consumer<ScheduledCheck> abort;
     private final RandomGenerator random;
@@ -36,12 +36,12 @@ final class CheckSchedule {
         this.random = random;
     }
 
-    Collection<ScheduledCheck> targets() {
-        return targets.values();
+    Collection<ScheduledCheck> checks() {
+        return byBackend.values();
     }
 
     int size() {
-        return targets.size();
+        return byBackend.size();
     }
 
     /** Returns the check that is due first, or null if none is scheduled. */
@@ -56,22 +56,22 @@ final class CheckSchedule {
     }
 
     /** Replaces the scheduled checks. Unchanged ones go on as before, and the first runs of new ones are spread out. */
-    void replace(List<PreparedCheck> plans, long now) {
-        Set<BackendId> kept = HashSet.newHashSet(plans.size());
+    void replace(List<PreparedCheck> preparedChecks, long now) {
+        Set<BackendId> kept = HashSet.newHashSet(preparedChecks.size());
         List<ScheduledCheck> added = new ArrayList<>();
-        for (PreparedCheck prepared : plans) {
+        for (PreparedCheck prepared : preparedChecks) {
             kept.add(prepared.backend.id());
-            ScheduledCheck known = targets.get(prepared.backend.id());
+            ScheduledCheck known = byBackend.get(prepared.backend.id());
             if (known == null) {
                 ScheduledCheck scheduled = new ScheduledCheck(prepared, true);
-                targets.put(prepared.backend.id(), scheduled);
+                byBackend.put(prepared.backend.id(), scheduled);
                 added.add(scheduled);
             } else {
                 known.regular = true;
                 update(known, prepared, now);
             }
         }
-        for (ScheduledCheck scheduled : List.copyOf(targets.values())) {
+        for (ScheduledCheck scheduled : List.copyOf(byBackend.values())) {
             if (!kept.contains(scheduled.prepared.backend.id())) {
                 retire(scheduled);
             }
@@ -86,7 +86,7 @@ final class CheckSchedule {
 
     /** Checks the backend now, unless a check of it is running already. */
     void soon(BackendId id, long now) {
-        ScheduledCheck scheduled = targets.get(id);
+        ScheduledCheck scheduled = byBackend.get(id);
         if (scheduled != null && scheduled.scheduled()) {
             scheduled.doubted = true;
             schedule(scheduled, now);
@@ -94,7 +94,7 @@ final class CheckSchedule {
     }
 
     void doubt(BackendId id) {
-        ScheduledCheck scheduled = targets.get(id);
+        ScheduledCheck scheduled = byBackend.get(id);
         if (scheduled != null) {
             scheduled.doubted = true;
         }
@@ -103,7 +103,7 @@ final class CheckSchedule {
     /** Checks each backend at a random moment within the given time, unless it is due sooner. */
     void within(Collection<BackendId> ids, long nanos, long now) {
         for (BackendId id : ids) {
-            ScheduledCheck scheduled = targets.get(id);
+            ScheduledCheck scheduled = byBackend.get(id);
             long at = now + (long) (nanos * random.nextDouble());
             if (scheduled != null && scheduled.scheduled() && at - scheduled.at() < 0) {
                 schedule(scheduled, at);
@@ -119,27 +119,27 @@ final class CheckSchedule {
      * @param spacing the nanoseconds from one start to the next
      */
     void suspect(BackendId id, int checks, long spacing, long now) {
-        ScheduledCheck scheduled = targets.get(id);
-        if (scheduled == null || !scheduled.regular || !scheduled.echoes.isEmpty()) {
+        ScheduledCheck scheduled = byBackend.get(id);
+        if (scheduled == null || !scheduled.regular || !scheduled.extras.isEmpty()) {
             return;
         }
         int first = scheduled.scheduled() ? 1 : 0;
         soon(id, now);
         for (int i = first; i < checks; i++) {
-            schedule(scheduled.echo(), now + i * spacing);
+            schedule(scheduled.extra(), now + i * spacing);
         }
     }
 
     /** Completes the future with the result of the backend's running check, or else of one that starts now. */
     void once(PreparedCheck prepared, CompletableFuture<ProbeResult> future, long now) {
-        ScheduledCheck known = targets.get(prepared.backend.id());
+        ScheduledCheck known = byBackend.get(prepared.backend.id());
         if (known == null) {
             ScheduledCheck scheduled = new ScheduledCheck(prepared, false);
-            scheduled.askers.add(future);
-            targets.put(prepared.backend.id(), scheduled);
+            scheduled.waiters.add(future);
+            byBackend.put(prepared.backend.id(), scheduled);
             schedule(scheduled, now);
         } else if (known.prepared.asksTheSame(prepared)) {
-            known.askers.add(future);
+            known.waiters.add(future);
             soon(prepared.backend.id(), now);
         } else {
             // The backend is scheduled with a different check. Its result would not answer this request, and the two
@@ -152,7 +152,7 @@ final class CheckSchedule {
     /** Completes the future with the result of a check that starts now, whether or not another of that backend runs. */
     void beside(PreparedCheck prepared, CompletableFuture<ProbeResult> future, long now) {
         ScheduledCheck scheduled = new ScheduledCheck(prepared, false);
-        scheduled.askers.add(future);
+        scheduled.waiters.add(future);
         schedule(scheduled, now);
     }
 
@@ -161,12 +161,12 @@ final class CheckSchedule {
      * check costs more than the check.
      */
     static long withOthers(long due, long delay) {
-        return due & -Math.clamp(Long.highestOneBit(delay / 64), 1, WIDEST_STEP);
+        return due & -Math.clamp(Long.highestOneBit(delay / 64), 1, MAX_STEP);
     }
 
     /** Rounds a time up to an instant at which the loop wakes up for other checks. */
     static long nextStep(long time) {
-        return (time + WIDEST_STEP - 1) & -WIDEST_STEP;
+        return (time + MAX_STEP - 1) & -MAX_STEP;
     }
 
     void schedule(ScheduledCheck scheduled, long at) {
@@ -182,21 +182,21 @@ final class CheckSchedule {
 
     /** Removes a finished check that is not repeated. */
     void forget(ScheduledCheck scheduled) {
-        ScheduledCheck regular = scheduled.echoOf;
+        ScheduledCheck regular = scheduled.extraOf;
         if (regular != null) {
-            regular.echoes.remove(scheduled);
+            regular.extras.remove(scheduled);
         } else {
-            targets.remove(scheduled.prepared.backend.id(), scheduled);
+            byBackend.remove(scheduled.prepared.backend.id(), scheduled);
         }
     }
 
     /** Ends a backend's extra checks without a result; its regular check goes on. */
-    void dropEchoes(ScheduledCheck scheduled) {
-        for (ScheduledCheck echo : scheduled.echoes) {
-            due.remove(echo);
-            abort.accept(echo);
+    void dropExtras(ScheduledCheck scheduled) {
+        for (ScheduledCheck extra : scheduled.extras) {
+            due.remove(extra);
+            abort.accept(extra);
         }
-        scheduled.echoes.clear();
+        scheduled.extras.clear();
     }
 
     private void update(ScheduledCheck known, PreparedCheck prepared, long now) {
@@ -204,7 +204,7 @@ final class CheckSchedule {
         boolean idle = known.scheduled();
         if (otherCheck) {
             known.doubted = true;
-            dropEchoes(known);
+            dropExtras(known);
         }
         if (otherCheck && !idle) {
             abort.accept(known);
@@ -218,11 +218,11 @@ final class CheckSchedule {
 
     private void retire(ScheduledCheck scheduled) {
         scheduled.regular = false;
-        dropEchoes(scheduled);
-        if (scheduled.askers.isEmpty()) {
+        dropExtras(scheduled);
+        if (scheduled.waiters.isEmpty()) {
             due.remove(scheduled);
             abort.accept(scheduled);
-            targets.remove(scheduled.prepared.backend.id());
+            byBackend.remove(scheduled.prepared.backend.id());
         }
     }
 }

@@ -15,12 +15,14 @@ import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
- * Takes each check through its steps: it becomes due, it waits for its edge's rate limit, its name is resolved, it waits
- * for a free connection, it runs, its result is reported, and it is scheduled again. Only the probe loop's thread may
- * use this class.
+ * Takes each check through its steps: it becomes due, it waits for its edge's rate limit, its name is resolved, it
+ * waits for a free connection, it runs, its result is reported, and it is scheduled again. Only the probe loop's thread
+ * may use this class.
  */
 final class CheckScheduler {
-    /** The most checks that start in one iteration of the loop, so that running checks get their bytes read in between. */
+    /**
+     * The most checks that start in one iteration of the loop, so that running checks get their bytes read in between.
+     */
     private static final int BURST = 64;
 
     /**
@@ -30,12 +32,12 @@ final class CheckScheduler {
     private static final long RECONSIDERED_AFTER = Duration.ofSeconds(1).toNanos();
 
     private final ThrottledCheckQueues edges = new ThrottledCheckQueues();
-    private final CheckSchedule roster;
+    private final CheckSchedule schedule;
     private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines = new DueTimePriorityQueue<>();
     private final RunningChecks running;
     private final ProbeLoop loop;
-    private final AddressLookup names;
-    private final ResultDispatcher reports;
+    private final AddressLookup lookup;
+    private final ResultDispatcher dispatcher;
     private final ResourceLimitReporter limits;
 
     /**
@@ -49,18 +51,18 @@ final class CheckScheduler {
             Resolver resolver,
             ForbiddenBackendAddressDetector proxied,
             ProcessRunner runner,
-            ResultDispatcher reports,
+            ResultDispatcher dispatcher,
             ResourceLimitReporter limits) {
         this.loop = loop;
-        this.names = new AddressLookup(resolver, proxied, deadlines, loop::now, this);
-        this.reports = reports;
+        this.lookup = new AddressLookup(resolver, proxied, deadlines, loop::now, this);
+        this.dispatcher = dispatcher;
         this.limits = limits;
-        this.running = new RunningChecks(maxConcurrent, loop, deadlines, runner, reports, limits, this);
-        this.roster = new CheckSchedule(this::abort, RandomGenerator.getDefault());
+        this.running = new RunningChecks(maxConcurrent, loop, deadlines, runner, dispatcher, limits, this);
+        this.schedule = new CheckSchedule(this::abort, RandomGenerator.getDefault());
     }
 
-    CheckSchedule roster() {
-        return roster;
+    CheckSchedule schedule() {
+        return schedule;
     }
 
     RunningChecks running() {
@@ -70,7 +72,7 @@ final class CheckScheduler {
     /** Returns how many nanoseconds the loop may sleep unless a socket gets ready; at most {@code max}. */
     long idle(long now, long max) {
         long idle = max;
-        ScheduledCheck due = roster.first();
+        ScheduledCheck due = schedule.first();
         if (due != null) {
             idle = Math.min(idle, due.at() - now);
         }
@@ -92,7 +94,7 @@ final class CheckScheduler {
             late.onTimeout(now);
         }
         for (int begun = 0; begun < BURST; begun++) {
-            ScheduledCheck scheduled = roster.poll(now);
+            ScheduledCheck scheduled = schedule.poll(now);
             if (scheduled == null) {
                 break;
             }
@@ -101,18 +103,18 @@ final class CheckScheduler {
             }
         }
         edges.admit(now, scheduled -> {
-            roster.take(scheduled, now);
+            schedule.take(scheduled, now);
             begin(scheduled, now);
         });
         running.start(BURST, now);
-        limits.look(now);
+        limits.checkRecovery(now);
     }
 
     private void due(ScheduledCheck scheduled, long now) {
-        Optional<CheckThrottlePolicy> charge = reports.charge(scheduled);
-        if (charge.isPresent()) {
-            edges.add(scheduled, charge.get(), now);
-            roster.schedule(scheduled, now + RECONSIDERED_AFTER);
+        Optional<CheckThrottlePolicy> throttle = dispatcher.charge(scheduled);
+        if (throttle.isPresent()) {
+            edges.add(scheduled, throttle.get(), now);
+            schedule.schedule(scheduled, now + RECONSIDERED_AFTER);
         } else {
             edges.remove(scheduled);
             begin(scheduled, now);
@@ -121,7 +123,7 @@ final class CheckScheduler {
 
     private void begin(ScheduledCheck scheduled, long now) {
         scheduled.doubted = false;
-        names.find(scheduled, now);
+        lookup.find(scheduled, now);
     }
 
     /** Skips a due check that Outrider chose itself, and returns true, if the listener already knows its outcome. */
@@ -130,7 +132,7 @@ final class CheckScheduler {
                 && scheduled.prepared.backend.followed().isEmpty()) {
             return false;
         }
-        Optional<Duration> delay = reports.skip(scheduled);
+        Optional<Duration> delay = dispatcher.skip(scheduled);
         if (delay.isEmpty()) {
             return false;
         }
@@ -138,9 +140,9 @@ final class CheckScheduler {
         edges.remove(scheduled);
         if (scheduled.regular) {
             long nanos = delay.get().toNanos();
-            roster.schedule(scheduled, CheckSchedule.withOthers(now + nanos, nanos));
+            schedule.schedule(scheduled, CheckSchedule.withOthers(now + nanos, nanos));
         } else {
-            roster.forget(scheduled);
+            schedule.forget(scheduled);
         }
         return true;
     }
@@ -148,10 +150,10 @@ final class CheckScheduler {
     /**
      * Drops a check, and the combined check that it is part of, without a result. It is due again after an interval.
      */
-    void drop(ScheduledCheck someTarget, long now) {
-        ScheduledCheck scheduled = someTarget.whole();
+    void drop(ScheduledCheck check, long now) {
+        ScheduledCheck scheduled = check.whole();
         abort(scheduled);
-        roster.schedule(scheduled, now + scheduled.prepared.intervalNanos);
+        schedule.schedule(scheduled, now + scheduled.prepared.intervalNanos);
     }
 
     /**
@@ -163,10 +165,10 @@ final class CheckScheduler {
      */
     void moved(String name, List<InetAddress> addresses) {
         long now = loop.now();
-        for (ScheduledCheck scheduled : List.copyOf(roster.targets())) {
+        for (ScheduledCheck scheduled : List.copyOf(schedule.checks())) {
             if (scheduled.hasLostItsAddress(name, addresses)) {
                 abort(scheduled);
-                roster.schedule(scheduled, now);
+                schedule.schedule(scheduled, now);
             }
         }
     }
@@ -174,8 +176,8 @@ final class CheckScheduler {
     /** Drops all running checks without a result. They are due again after an interval. */
     void restart(long now) {
         running.clearWaiting();
-        for (ScheduledCheck scheduled : List.copyOf(roster.targets())) {
-            roster.dropEchoes(scheduled);
+        for (ScheduledCheck scheduled : List.copyOf(schedule.checks())) {
+            schedule.dropExtras(scheduled);
             if (!scheduled.scheduled()) {
                 drop(scheduled, now);
             }
@@ -184,8 +186,8 @@ final class CheckScheduler {
 
     /** Aborts all checks, and schedules none again. */
     void close() {
-        roster.targets().forEach(roster::dropEchoes);
-        roster.targets().forEach(this::abort);
+        schedule.checks().forEach(schedule::dropExtras);
+        schedule.checks().forEach(this::abort);
     }
 
     /** Continues a check whose name was resolved to these addresses. */
@@ -198,12 +200,12 @@ final class CheckScheduler {
         }
     }
 
-    private void start(CombinedCheck round, long now) {
-        ScheduledCheck whole = round.scheduled;
-        whole.underWay = round;
+    private void start(CombinedCheck combined, long now) {
+        ScheduledCheck whole = combined.scheduled;
+        whole.underWay = combined;
         whole.startedAt = Instant.now();
-        for (ScheduledCheck scheduled : round.open()) {
-            if (whole.underWay != round) {
+        for (ScheduledCheck scheduled : combined.open()) {
+            if (whole.underWay != combined) {
                 // A part failed at once, which decided the combined check.
                 return;
             }
@@ -213,7 +215,7 @@ final class CheckScheduler {
             if (scheduled.address().isPresent()) {
                 arrived(scheduled, now);
             } else {
-                names.find(scheduled, now);
+                lookup.find(scheduled, now);
             }
         }
     }
@@ -256,25 +258,27 @@ final class CheckScheduler {
         scheduled.underWay = null;
         edges.remove(scheduled);
         if (!result.passed()) {
-            names.resolver().refreshSoon(scheduled.prepared.address.host());
+            lookup.resolver().refreshSoon(scheduled.prepared.address.host());
         }
-        CombinedCheck round = scheduled.partOf;
-        if (round != null) {
-            ProbeResult whole = round.ended(scheduled, result);
+        CombinedCheck combined = scheduled.partOf;
+        if (combined != null) {
+            ProbeResult whole = combined.ended(scheduled, result);
             if (whole != null) {
-                round.open().forEach(this::abort);
-                report(round.scheduled, whole);
+                combined.open().forEach(this::abort);
+                report(combined.scheduled, whole);
             }
             return;
         }
-        long delay = reports.finished(scheduled, result);
+        long delay = dispatcher.finished(scheduled, result);
         if (scheduled.regular) {
             long due = scheduled.startedNanos + delay;
-            roster.schedule(scheduled, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
-            reports.oneMore(scheduled, result)
-                    .ifPresent(after -> roster.schedule(scheduled.echo(), Math.max(due, loop.now()) + after.toNanos()));
+            schedule.schedule(scheduled, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
+            dispatcher
+                    .extraCheck(scheduled, result)
+                    .ifPresent(
+                            after -> schedule.schedule(scheduled.extra(), Math.max(due, loop.now()) + after.toNanos()));
         } else {
-            roster.forget(scheduled);
+            schedule.forget(scheduled);
         }
     }
 
@@ -290,8 +294,8 @@ final class CheckScheduler {
         if (underWay instanceof CheckConnection) {
             running.releaseSocket(scheduled);
         }
-        if (underWay instanceof CombinedCheck round) {
-            round.open().forEach(this::abort);
+        if (underWay instanceof CombinedCheck combined) {
+            combined.open().forEach(this::abort);
         }
         underWay.abandon();
     }

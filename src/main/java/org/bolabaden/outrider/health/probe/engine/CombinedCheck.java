@@ -35,7 +35,7 @@ final class CombinedCheck extends CheckStepWithDeadline {
     }
 
     private final Rule rule;
-    private final Map<ScheduledCheck, Optional<ProbeResult>> members = new LinkedHashMap<>();
+    private final Map<ScheduledCheck, Optional<ProbeResult>> parts = new LinkedHashMap<>();
 
     private CombinedCheck(ScheduledCheck scheduled, Rule rule) {
         super(scheduled);
@@ -72,12 +72,12 @@ final class CombinedCheck extends CheckStepWithDeadline {
     }
 
     private void add(ScheduledCheck scheduled) {
-        members.put(scheduled, Optional.empty());
+        parts.put(scheduled, Optional.empty());
     }
 
     /** Returns the parts that have no result yet. */
     List<ScheduledCheck> open() {
-        return members.entrySet().stream()
+        return parts.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
@@ -86,7 +86,7 @@ final class CombinedCheck extends CheckStepWithDeadline {
     /** Records a part's result. Returns the combined result once nothing can change it, else null. */
     @Nullable
     ProbeResult ended(ScheduledCheck scheduled, ProbeResult result) {
-        members.put(scheduled, Optional.of(result));
+        parts.put(scheduled, Optional.of(result));
         boolean last = open().isEmpty();
         boolean decided =
                 switch (rule) {
@@ -120,7 +120,7 @@ final class CombinedCheck extends CheckStepWithDeadline {
     }
 
     private Stream<ProbeResult> results() {
-        return members.values().stream().flatMap(Optional::stream);
+        return parts.values().stream().flatMap(Optional::stream);
     }
 
     private Optional<ProbeResult> first(boolean passed) {
@@ -135,11 +135,14 @@ final class CombinedCheck extends CheckStepWithDeadline {
 
     private String line() {
         StringBuilder line = new StringBuilder();
-        members.forEach((scheduled, result) -> result.ifPresent(known -> line.append(line.isEmpty() ? "" : ", ")
+        parts.forEach((scheduled, result) -> result.ifPresent(known -> line.append(line.isEmpty() ? "" : ", ")
                 .append(label(scheduled))
                 .append(' ')
                 .append(known.failure().map(FailureReason::toString).orElse("passed"))
-                .append(known.details().said().map(said -> " (" + said + ")").orElse(""))));
+                .append(known.details()
+                        .output()
+                        .map(output -> " (" + output + ")")
+                        .orElse(""))));
         return line.length() <= MAX_LINE
                 ? line.toString()
                 : PrintableText.beginning(line.toString(), MAX_LINE - 1) + "…";

@@ -14,7 +14,7 @@ final class CommandCheck extends CheckStepWithDeadline {
     /**
      * The most commands that run at once; the others wait. A process costs a thousand times as much as a connection.
      */
-    static final int MAX = 16;
+    static final int MAX_RUNNING = 16;
 
     private static final Result FAULT = new Result.NotStarted("a bug in Outrider");
 
@@ -61,8 +61,8 @@ final class CommandCheck extends CheckStepWithDeadline {
                 ExternalCommand.judge(end),
                 scheduled.reported(scheduled.address()),
                 0,
-                ProbeResultDetails.said(
-                        ExternalCommand.said(scheduled.prepared.command().words(), end)));
+                ProbeResultDetails.output(
+                        ExternalCommand.firstLine(scheduled.prepared.command().words(), end)));
     }
 
     /** Stops the command. Its result comes only when it has ended, so two commands for one backend never overlap. */

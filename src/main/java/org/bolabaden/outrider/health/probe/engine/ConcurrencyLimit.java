@@ -45,11 +45,11 @@ final class ConcurrencyLimit {
         scheduled.arrival = arrivals++;
         scheduled.amongSilent =
                 !scheduled.prepared.runsCommand() && scheduled.whole().isSilent();
-        line(scheduled).add(scheduled);
+        queue(scheduled).add(scheduled);
     }
 
     void remove(ScheduledCheck scheduled) {
-        line(scheduled).remove(scheduled);
+        queue(scheduled).remove(scheduled);
     }
 
     void clear() {
@@ -57,7 +57,7 @@ final class ConcurrencyLimit {
         silent.clear();
     }
 
-    private Deque<ScheduledCheck> line(ScheduledCheck scheduled) {
+    private Deque<ScheduledCheck> queue(ScheduledCheck scheduled) {
         return scheduled.amongSilent ? silent : answering;
     }
 
@@ -77,7 +77,7 @@ final class ConcurrencyLimit {
         paused = paused && pausedUntil - now > 0;
         ScheduledCheck scheduled = paused ? null : first();
         if (scheduled != null) {
-            line(scheduled).remove();
+            queue(scheduled).remove();
             taken++;
             takenBySilent += scheduled.amongSilent ? 1 : 0;
         }
@@ -92,7 +92,7 @@ final class ConcurrencyLimit {
 
     /** Requeues a check whose socket or process the system refused. It is the first to start after a pause. */
     void refused(ScheduledCheck scheduled, long now) {
-        line(scheduled).addFirst(scheduled);
+        queue(scheduled).addFirst(scheduled);
         paused = true;
         pausedUntil = now + PAUSE;
     }

@@ -24,12 +24,12 @@ import org.bolabaden.outrider.support.process.ProcessRunner.Result;
  * backend to check. They are few and the same wherever Outrider was started; only {@code PATH} is inherited.
  *
  * @param words the program and its arguments
- * @param told the environment variables that are the same for each run
+ * @param fixedEnvironment the environment variables that are the same for each run
  * @param port the port that is checked
  */
-record ExternalCommand(List<String> words, Map<String, String> told, int port) {
+record ExternalCommand(List<String> words, Map<String, String> fixedEnvironment, int port) {
     /** A check's command gets half a second to tidy up after its timeout, and one pipe read of its output is kept. */
-    static final ProcessRunner.Manner MANNER = new ProcessRunner.Manner(false, Duration.ofMillis(500), 4096);
+    static final ProcessRunner.Options OPTIONS = new ProcessRunner.Options(false, Duration.ofMillis(500), 4096);
 
     private static final int MAX_LINE = 200;
     private static final String STANDARD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -42,19 +42,19 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
 
     static ExternalCommand of(HealthCheckDefinition.Exec check, Backend backend, ProbeSettings settings) {
         Endpoint checked = check.common().of(backend.id().endpoint());
-        Map<String, String> told = Map.of(
+        Map<String, String> fixedEnvironment = Map.of(
                 "PATH", Optional.ofNullable(System.getenv("PATH")).orElse(STANDARD_PATH),
                 "LANG", "C.UTF-8",
                 "OUTRIDER_NODE", settings.node().value(),
                 "OUTRIDER_SERVICE", backend.id().service().value(),
                 "OUTRIDER_BACKEND_HOST", checked.host(),
                 "OUTRIDER_BACKEND_PORT", Integer.toString(checked.port()));
-        return new ExternalCommand(check.command(), told, checked.port());
+        return new ExternalCommand(check.command(), fixedEnvironment, checked.port());
     }
 
     /** Runs the command until it ends or the thread is interrupted. */
     Result run(ProcessRunner runner, InetSocketAddress address) {
-        Map<String, String> environment = new HashMap<>(told);
+        Map<String, String> environment = new HashMap<>(fixedEnvironment);
         environment.put("OUTRIDER_BACKEND_ADDRESS", address.getAddress().getHostAddress());
         return runner.run(words, environment, LAST_RESORT);
     }
@@ -85,7 +85,7 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
      *
      * @param words the command, whose passwords the output may repeat
      */
-    static String said(List<String> words, Result result) {
+    static String firstLine(List<String> words, Result result) {
         String output =
                 switch (result) {
                     case Result.Ended ended -> ended.output();

@@ -12,7 +12,7 @@ final class FaultLogThrottle {
     private static final long QUIET = TimeUnit.MINUTES.toNanos(1);
 
     private final EventSink events;
-    private boolean troubled;
+    private boolean active;
     private long lastSeen;
 
     FaultLogThrottle(EventSink events) {
@@ -20,10 +20,10 @@ final class FaultLogThrottle {
     }
 
     void seen(Event event, long now) {
-        if (!troubled || now - lastSeen > QUIET) {
+        if (!active || now - lastSeen > QUIET) {
             events.emit(event);
         }
-        troubled = true;
+        active = true;
         lastSeen = now;
     }
 }

@@ -11,13 +11,13 @@ import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
  *
  * @param resolver fails for a name that resolves to a forbidden address
  */
-record ForbiddenBackendAddressDetector(Resolver resolver, OutboundAddressPolicy rule) {
+record ForbiddenBackendAddressDetector(Resolver resolver, OutboundAddressPolicy policy) {
     /**
      * Resolves the host name by which the proxy reaches the checked backend, to detect a forbidden address. It is empty
      * if there is no such separate name, or all addresses are allowed.
      */
-    Optional<Resolver.Answer> find(ScheduledCheck scheduled, long now) {
-        return rule.isLimited() && scheduled.partOf == null
+    Optional<Resolver.Result> find(ScheduledCheck scheduled, long now) {
+        return policy.isLimited() && scheduled.partOf == null
                 ? scheduled.prepared.proxied().map(name -> resolver.find(name, now))
                 : Optional.empty();
     }

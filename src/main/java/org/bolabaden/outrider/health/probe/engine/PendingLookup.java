@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 /** A check that waits for the address of its backend. */
 final class PendingLookup extends CheckStepWithDeadline {
     /** How much longer a check waits when all lookup threads are busy, which is not its backend's fault. */
-    private static final long TIMEOUT = Duration.ofSeconds(5).toNanos();
+    private static final long MAX_QUEUE_WAIT = Duration.ofSeconds(5).toNanos();
 
     private final Resolver.Lookup lookup;
     private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines;
@@ -35,11 +35,11 @@ final class PendingLookup extends CheckStepWithDeadline {
     void onTimeout(long now) {
         long timeout = scheduled.prepared.timeoutNanos;
         long begun = lookup.begun() ? Math.max(lookup.begunAt(), since) : now;
-        boolean overdue = now - begun >= timeout || now - since >= timeout + TIMEOUT;
+        boolean overdue = now - begun >= timeout || now - since >= timeout + MAX_QUEUE_WAIT;
         if (overdue) {
             timedOut.accept(scheduled);
         } else {
-            deadlines.schedule(this, Math.min(begun + timeout, since + timeout + TIMEOUT));
+            deadlines.schedule(this, Math.min(begun + timeout, since + timeout + MAX_QUEUE_WAIT));
         }
     }
 

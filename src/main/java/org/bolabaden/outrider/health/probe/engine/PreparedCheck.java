@@ -44,7 +44,7 @@ final class PreparedCheck {
     /** Whether the check names a host of its own. */
     final boolean asksAnotherHost;
     /** Creates the prober for each run; null if the check only connects. */
-    final Prober.@Nullable Source conversations;
+    final Prober.@Nullable Source probers;
     /** The identity that the backend must prove over TLS; null without TLS. */
     final @Nullable ExpectedTlsIdentity tls;
     /** The version of the PROXY protocol that each connection begins with; 0: none. */
@@ -54,28 +54,22 @@ final class PreparedCheck {
     /** The parts of a composite check; empty for a simple check. */
     final List<PreparedCheck> parts;
 
-    private PreparedCheck(Backend backend, Prober.@Nullable Source conversations, @Nullable ExpectedTlsIdentity tls) {
-        this(backend, conversations, tls, null, List.of());
+    private PreparedCheck(Backend backend, Prober.@Nullable Source probers, @Nullable ExpectedTlsIdentity tls) {
+        this(backend, probers, tls, null, List.of());
     }
 
     private PreparedCheck(
             Backend backend,
-            Prober.@Nullable Source conversations,
+            Prober.@Nullable Source probers,
             @Nullable ExpectedTlsIdentity tls,
             @Nullable ExternalCommand command,
             List<PreparedCheck> parts) {
-        this(
-                backend,
-                conversations,
-                tls,
-                command,
-                parts,
-                backend.check().schedule().timeout());
+        this(backend, probers, tls, command, parts, backend.check().schedule().timeout());
     }
 
     private PreparedCheck(
             Backend backend,
-            Prober.@Nullable Source conversations,
+            Prober.@Nullable Source probers,
             @Nullable ExpectedTlsIdentity tls,
             @Nullable ExternalCommand command,
             List<PreparedCheck> parts,
@@ -88,7 +82,7 @@ final class PreparedCheck {
         this.address = backend.check().common().of(backend.address());
         this.asksAnotherHost = backend.check().common().address().isPresent();
         this.literal = literal(address);
-        this.conversations = conversations;
+        this.probers = probers;
         this.tls = tls;
         this.command = command;
         this.parts = parts;
@@ -100,9 +94,9 @@ final class PreparedCheck {
         return switch (backend.check()) {
             case HealthCheckDefinition.Tcp tcp -> {
                 ExpectedTlsIdentity peer = tlsPeer(backend, false, Optional.empty(), false);
-                Prober.Source spoken = TcpProber.Source.of(tcp);
-                boolean handshakeAlone = spoken == null && peer != null;
-                yield new PreparedCheck(backend, handshakeAlone ? new TlsProber.Source(Duration.ZERO) : spoken, peer);
+                Prober.Source probers = TcpProber.Source.of(tcp);
+                boolean handshakeAlone = probers == null && peer != null;
+                yield new PreparedCheck(backend, handshakeAlone ? new TlsProber.Source(Duration.ZERO) : probers, peer);
             }
             case HealthCheckDefinition.Tls tls ->
                 new PreparedCheck(
@@ -148,7 +142,7 @@ final class PreparedCheck {
     PreparedCheck within(Duration timeout) {
         return new PreparedCheck(
                 backend,
-                conversations,
+                probers,
                 tls,
                 command,
                 parts.stream().map(part -> part.within(timeout)).toList(),
@@ -167,12 +161,12 @@ final class PreparedCheck {
 
     /** Returns true if the check only connects, and exchanges no data. */
     boolean asksForPortAlone() {
-        return conversations == null && tls == null && command == null && parts.isEmpty();
+        return probers == null && tls == null && command == null && parts.isEmpty();
     }
 
     /** Returns true if the check uses UDP. */
     boolean overDatagrams() {
-        return conversations != null && conversations.overDatagrams();
+        return probers != null && probers.overDatagrams();
     }
 
     /** Returns the check's command. Call it only if {@link #runsCommand} is true. */
@@ -182,7 +176,7 @@ final class PreparedCheck {
 
     /** Returns true if the check sends the first bytes, or waits for no bytes at all. */
     boolean speaksFirst() {
-        return tls != null || conversations == null || conversations.speaksFirst();
+        return tls != null || probers == null || probers.speaksFirst();
     }
 
     /**
@@ -194,8 +188,7 @@ final class PreparedCheck {
                 && address.equals(other.address)
                 && backend.protocol().equals(other.backend.protocol())
                 && Objects.equals(tls, other.tls)
-                && (conversations == null
-                        || (other.conversations != null && conversations.saysTheSame(other.conversations)))
+                && (probers == null || (other.probers != null && probers.saysTheSame(other.probers)))
                 && IntStream.range(0, parts.size()).allMatch(i -> parts.get(i).asksTheSame(other.parts.get(i)));
     }
 
@@ -248,18 +241,18 @@ final class PreparedCheck {
     private static @Nullable ExpectedTlsIdentity tlsPeer(
             Backend backend, boolean standard, Optional<String> host, boolean http2) {
         Optional<HealthCheckTlsSettings> own = backend.check().tls();
-        if (!own.map(HealthCheckTlsSettings::desired).orElse(standard)) {
+        if (!own.map(HealthCheckTlsSettings::enabled).orElse(standard)) {
             return null;
         }
         String name = own.flatMap(HealthCheckTlsSettings::serverName)
-                .or(backend.upstreamTls()::serverName)
+                .or(backend.backendTls()::serverName)
                 .or(() -> host)
                 .orElseGet(() -> backend.url()
                         .map(url -> urlHost(backend, url))
                         .orElse(backend.check().common().of(backend.address()).host()));
         return new ExpectedTlsIdentity(
                 name,
-                own.flatMap(HealthCheckTlsSettings::ca).or(backend.upstreamTls()::ca),
+                own.flatMap(HealthCheckTlsSettings::ca).or(backend.backendTls()::ca),
                 own.flatMap(HealthCheckTlsSettings::credentials),
                 http2,
                 backend.protocol().verified()

@@ -12,20 +12,23 @@ final class ProbeCounters {
     private final AtomicLong backends = new AtomicLong();
     private final AtomicLong inFlight = new AtomicLong();
     private final AtomicLong postponed = new AtomicLong();
-    private final AtomicLong lastTurn = new AtomicLong(System.nanoTime());
+    private final AtomicLong lastIteration = new AtomicLong(System.nanoTime());
 
     void postponed() {
         postponed.lazySet(postponed.getPlain() + 1);
     }
 
-    void turn(long now, int backendCount, int inFlightCount) {
-        lastTurn.lazySet(now);
+    void iterated(long now, int backendCount, int inFlightCount) {
+        lastIteration.lazySet(now);
         backends.lazySet(backendCount);
         inFlight.lazySet(inFlightCount);
     }
 
     ProbeStatistics snapshot() {
         return new ProbeStatistics(
-                backends.get(), inFlight.get(), postponed.get(), Duration.ofNanos(System.nanoTime() - lastTurn.get()));
+                backends.get(),
+                inFlight.get(),
+                postponed.get(),
+                Duration.ofNanos(System.nanoTime() - lastIteration.get()));
     }
 }

@@ -37,13 +37,13 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  */
 public final class ProbeEngine implements Stage {
     private static final int MAX_SINGLE_CHECKS = 1024;
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ProbeSettings settings;
     private final ProbeThreadPools workers;
     private final ProbeCounters counters = new ProbeCounters();
     private final Map<Long, CompletableFuture<ProbeResult>> singleChecks = new ConcurrentHashMap<>();
-    private final AtomicLong asked = new AtomicLong();
+    private final AtomicLong nextNumber = new AtomicLong();
     private final ProbeLoop loop;
     private final Thread thread;
     private final KeyedMemoizer<BackendId, PreparedCheck> lastPrepared = new KeyedMemoizer<>();
@@ -128,15 +128,15 @@ public final class ProbeEngine implements Stage {
     }
 
     private void schedule() {
-        List<PreparedCheck> plans = Stream.concat(
+        List<PreparedCheck> preparedChecks = Stream.concat(
                         listed.stream(), unlisted.values().stream().flatMap(List::stream))
                 .toList();
-        loop.post(() -> loop.schedule(plans));
+        loop.post(() -> loop.schedule(preparedChecks));
     }
 
     /** Checks the backend now if it is on the schedule and no check of it is under way. */
     public void probeSoon(BackendId id) {
-        loop.post(() -> loop.roster().soon(id, loop.now()));
+        loop.post(() -> loop.schedule().soon(id, loop.now()));
     }
 
     /**
@@ -146,7 +146,7 @@ public final class ProbeEngine implements Stage {
      */
     public void within(Collection<BackendId> backends, Duration time) {
         List<BackendId> all = List.copyOf(backends);
-        loop.post(() -> loop.roster().within(all, time.toNanos(), loop.now()));
+        loop.post(() -> loop.schedule().within(all, time.toNanos(), loop.now()));
     }
 
     /**
@@ -155,7 +155,7 @@ public final class ProbeEngine implements Stage {
      */
     public void doubt(Collection<BackendId> backends, Duration time) {
         List<BackendId> all = List.copyOf(backends);
-        loop.post(() -> all.forEach(loop.roster()::doubt));
+        loop.post(() -> all.forEach(loop.schedule()::doubt));
         within(all, time);
     }
 
@@ -169,7 +169,7 @@ public final class ProbeEngine implements Stage {
      * @param spacing the time from one start to the next
      */
     public void suspect(BackendId id, int checks, Duration spacing) {
-        loop.post(() -> loop.roster().suspect(id, checks, spacing.toNanos(), loop.now()));
+        loop.post(() -> loop.schedule().suspect(id, checks, spacing.toNanos(), loop.now()));
     }
 
     /**
@@ -182,21 +182,21 @@ public final class ProbeEngine implements Stage {
     public CompletionStage<ProbeResult> probeOnce(Backend backend) {
         return single(
                 PreparedCheck.of(backend, settings),
-                (prepared, future) -> loop.roster().once(prepared, future, loop.now()));
+                (prepared, future) -> loop.schedule().once(prepared, future, loop.now()));
     }
 
     /**
      * Checks a backend once beside its regular checks, and waits that long for its response. It fails as
      * {@link #probeOnce} does.
      */
-    public CompletionStage<ProbeResult> probePatiently(Backend backend, Duration timeout) {
+    public CompletionStage<ProbeResult> probeWithTimeout(Backend backend, Duration timeout) {
         if (singleChecks.size() >= settings.maxConcurrent() / 8) {
             return CompletableFuture.failedFuture(new RejectedExecutionException(
                     "a probe with a long timeout was skipped," + " because it would delay the regular health checks"));
         }
         return single(
                 PreparedCheck.of(backend, settings).within(timeout),
-                (prepared, future) -> loop.roster().beside(prepared, future, loop.now()));
+                (prepared, future) -> loop.schedule().beside(prepared, future, loop.now()));
     }
 
     private CompletionStage<ProbeResult> single(
@@ -206,14 +206,14 @@ public final class ProbeEngine implements Stage {
                     new RejectedExecutionException("already " + MAX_SINGLE_CHECKS + " single checks under way"));
         }
         CompletableFuture<ProbeResult> future = new CompletableFuture<>();
-        long number = asked.incrementAndGet();
+        long number = nextNumber.incrementAndGet();
         singleChecks.put(number, future);
-        CompletableFuture<ProbeResult> response = future.whenComplete((result, failure) -> singleChecks.remove(number));
+        CompletableFuture<ProbeResult> done = future.whenComplete((result, failure) -> singleChecks.remove(number));
         loop.post(() -> start.accept(prepared, future));
         if (!thread.isAlive()) {
             future.cancel(false);
         }
-        return response;
+        return done;
     }
 
     /** Returns a snapshot of the engine's counters. */
@@ -227,7 +227,7 @@ public final class ProbeEngine implements Stage {
         loop.close();
         workers.close();
         try {
-            thread.join(TIMEOUT);
+            thread.join(CLOSE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -66,15 +66,15 @@ final class ProbeLoop implements Runnable {
         this.tls = new TlsContexts(settings.tls());
         FileDescriptorShortage shortage = new FileDescriptorShortage();
         BlockingHostNameResolver names = workers.names();
-        OutboundAddressPolicy rule = settings.addresses();
-        this.resolver = resolver(workers, name -> rule.require(name, names.resolve(name)), shortage, this::moved);
+        OutboundAddressPolicy policy = settings.addresses();
+        this.resolver = resolver(workers, name -> policy.require(name, names.resolve(name)), shortage, this::moved);
         this.proxied = new ForbiddenBackendAddressDetector(
                 resolver(
                         workers,
-                        name -> rule.requireForProxies(names.resolve(name)),
+                        name -> policy.requireForProxies(names.resolve(name)),
                         shortage,
                         (host, addresses) -> {}),
-                rule);
+                policy);
         this.counters = counters;
         this.bugs = new FaultLogThrottle(events);
         this.sockets = CheckSocketSelector.open();
@@ -95,7 +95,8 @@ final class ProbeLoop implements Runnable {
             BlockingHostNameResolver names,
             FileDescriptorShortage shortage,
             Resolver.Moves moves) {
-        return new Resolver(names, shortage, workers.lookups(), workers.patient(), this::post, System::nanoTime, moves);
+        return new Resolver(
+                names, shortage, workers.lookups(), workers.slowLookups(), this::post, System::nanoTime, moves);
     }
 
     @Override
@@ -109,7 +110,7 @@ final class ProbeLoop implements Runnable {
                     restart();
                     broken = null;
                 }
-                turn();
+                iterate();
             } catch (Throwable bug) {
                 // Errors are caught too, since without this loop no dead backend would be noticed. The report and the
                 // restart come after a pause, inside the try, as both may fail for the same reason (no memory, no
@@ -136,8 +137,8 @@ final class ProbeLoop implements Runnable {
         return checks.running();
     }
 
-    CheckSchedule roster() {
-        return checks.roster();
+    CheckSchedule schedule() {
+        return checks.schedule();
     }
 
     /** Makes the loop end. Any thread may call it. */
@@ -167,7 +168,7 @@ final class ProbeLoop implements Runnable {
         });
     }
 
-    private void turn() throws IOException {
+    private void iterate() throws IOException {
         long max = running().open() > 0 ? MAX_WAIT : MAX_SLEEP;
         long millis = (checks.idle(now(), max) + 999_999) / 1_000_000;
         sockets.select(millis);
@@ -181,15 +182,15 @@ final class ProbeLoop implements Runnable {
             work.run();
         }
         checks.run(now);
-        counters.turn(now, checks.roster().size(), running().open());
+        counters.iterated(now, checks.schedule().size(), running().open());
     }
 
     /** Replaces the scheduled checks, and forgets the host names that they no longer use. */
-    void schedule(List<PreparedCheck> plans) {
-        checks.roster().replace(plans, now());
-        Set<String> names = HashSet.newHashSet(plans.size());
-        plans.forEach(prepared -> prepared.hosts().forEach(names::add));
-        plans.forEach(prepared -> prepared.proxied().ifPresent(names::add));
+    void schedule(List<PreparedCheck> preparedChecks) {
+        checks.schedule().replace(preparedChecks, now());
+        Set<String> names = HashSet.newHashSet(preparedChecks.size());
+        preparedChecks.forEach(prepared -> prepared.hosts().forEach(names::add));
+        preparedChecks.forEach(prepared -> prepared.proxied().ifPresent(names::add));
         resolver.retain(names);
         proxied.retain(names);
     }

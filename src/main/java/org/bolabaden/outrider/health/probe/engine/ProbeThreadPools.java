@@ -11,22 +11,22 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  * are addresses without TLS has none.
  *
  * @param lookups resolve host names
- * @param patient resolve the names that got no response last time; they are few, since a name server that is down holds
- *     each for many seconds
+ * @param slowLookups resolve the names that got no response last time; they are few, since a name server that is down
+ *     holds each for many seconds
  * @param tls compute handshakes, with one thread for each processor
  * @param runner run the commands of {@code exec} checks, each on its own thread
  */
 record ProbeThreadPools(
         BlockingHostNameResolver names,
         ExecutorService lookups,
-        ExecutorService patient,
+        ExecutorService slowLookups,
         ExecutorService tls,
         ProcessRunner runner)
         implements AutoCloseable {
     // The number of lookup threads. If the name server is down at the start, each lookup holds a thread for ten
     // seconds, and even names from the hosts file have to wait for a free one.
     private static final int LOOKUPS = 16;
-    private static final int PATIENT = 4;
+    private static final int SLOW_LOOKUPS = 4;
 
     // The size of a worker pool's queue, above the number of host names or running checks. If it is ever full, the
     // probe loop does the work itself, slowly.
@@ -36,15 +36,15 @@ record ProbeThreadPools(
         return new ProbeThreadPools(
                 names,
                 pool("probe-resolver", LOOKUPS),
-                pool("probe-patient", PATIENT),
+                pool("probe-patient", SLOW_LOOKUPS),
                 pool("probe-tls", Runtime.getRuntime().availableProcessors()),
-                new ProcessRunner(ExternalCommand.MANNER));
+                new ProcessRunner(ExternalCommand.OPTIONS));
     }
 
     @Override
     public void close() {
         lookups.shutdownNow();
-        patient.shutdownNow();
+        slowLookups.shutdownNow();
         tls.shutdownNow();
         runner.close();
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A second after a container is recreated, its private address may belong to another container. The old backend's
  * checks then go on passing, and its clients see another site. So private addresses are looked up again each second, or
- * less often if there are more than {@value #A_SECOND} names.
+ * less often if there are more than {@value #MAX_LOOKUPS_PER_SECOND} names.
  *
  * <p>The address in use is kept while it passes, so that round-robin DNS moves no sessions.
  *
@@ -48,13 +48,13 @@ final class Resolver {
     private static final long FAILED = TimeUnit.SECONDS.toNanos(1);
 
     /** How many lookups of private addresses there may be in a second: one costs 0.1 ms of CPU, or 0.2 ms. */
-    private static final int A_SECOND = 50;
+    private static final int MAX_LOOKUPS_PER_SECOND = 50;
 
     /** The failure detail for a lookup that this process could not make, which says nothing about the name. */
     static final String NOT_ASKED = "not_asked";
 
     /** Bounds the addresses kept for a name, since each is checked and a name server can return thousands. */
-    private static final int MAX = 16;
+    private static final int MAX_ADDRESSES = 16;
 
     private static final String NOT_FOUND = "not_found";
 
@@ -63,10 +63,10 @@ final class Resolver {
     /** Names that do not exist any more, whose addresses are still used. */
     private final Map<String, Name> denied = new HashMap<>();
 
-    private final BlockingHostNameResolver service;
+    private final BlockingHostNameResolver blockingResolver;
     private final FileDescriptorShortage shortage;
     private final Executor workers;
-    private final Executor patient;
+    private final Executor slowWorkers;
     private final Consumer<Runnable> loop;
     private final LongSupplier clock;
     private final Moves moves;
@@ -77,23 +77,23 @@ final class Resolver {
      * @param shortage tells whether descriptors ran out, so that a lookup could not be made. On a JVM, loading a class
      *     takes a descriptor too.
      * @param workers run lookups, a bounded number at once
-     * @param patient run the lookups of names that got no response last time; these may take many seconds again, and
-     *     must not delay the others
+     * @param slowWorkers run the lookups of names that got no response last time; these may take many seconds again,
+     *     and must not delay the others
      * @param loop hands work back to the loop's thread
      * @param moves is told, on the loop, of names that have lost an address
      */
     Resolver(
-            BlockingHostNameResolver service,
+            BlockingHostNameResolver blockingResolver,
             FileDescriptorShortage shortage,
             Executor workers,
-            Executor patient,
+            Executor slowWorkers,
             Consumer<Runnable> loop,
             LongSupplier clock,
             Moves moves) {
-        this.service = service;
+        this.blockingResolver = blockingResolver;
         this.shortage = shortage;
         this.workers = workers;
-        this.patient = patient;
+        this.slowWorkers = slowWorkers;
         this.loop = loop;
         this.clock = clock;
         this.moves = moves;
@@ -109,18 +109,18 @@ final class Resolver {
     }
 
     /** What is known of a name now. */
-    sealed interface Answer {
+    sealed interface Result {
         /** The name has these addresses, at least one. */
-        record Found(List<InetAddress> addresses) implements Answer {}
+        record Found(List<InetAddress> addresses) implements Result {}
 
         /**
          * The lookup gave no address. The word is {@code not_found}, {@code failed}, {@code loopback} or
          * {@link #NOT_ASKED}.
          */
-        record Failed(String word) implements Answer {}
+        record Failed(String word) implements Result {}
 
         /** The name is being looked up. */
-        record Pending(Lookup lookup) implements Answer {}
+        record Pending(Lookup lookup) implements Result {}
     }
 
     /** A lookup under way. */
@@ -170,18 +170,18 @@ final class Resolver {
         Lookup lookup;
     }
 
-    Answer find(String host, long now) {
+    Result find(String host, long now) {
         Name name = names.computeIfAbsent(host, any -> new Name());
         boolean failedLately = name.failure != null && now - name.failedAt < FAILED;
         if (!name.addresses.isEmpty() && now - name.foundAt < name.usable) {
             if (now - name.foundAt >= fresh(name) && !failedLately) {
                 lookup(host, name);
             }
-            return new Answer.Found(name.addresses);
+            return new Result.Found(name.addresses);
         }
         drop(host, name);
         String failure = name.failure;
-        return failure != null && failedLately ? new Answer.Failed(failure) : new Answer.Pending(lookup(host, name));
+        return failure != null && failedLately ? new Result.Failed(failure) : new Result.Pending(lookup(host, name));
     }
 
     private long fresh(Name name) {
@@ -189,7 +189,7 @@ final class Resolver {
             return FAILED;
         }
         return name.addresses.stream().anyMatch(Resolver::isPrivate)
-                ? Math.clamp(FAILED * names.size() / A_SECOND, FAILED, FRESH)
+                ? Math.clamp(FAILED * names.size() / MAX_LOOKUPS_PER_SECOND, FAILED, FRESH)
                 : FRESH;
     }
 
@@ -229,8 +229,8 @@ final class Resolver {
         Lookup lookup = new Lookup();
         name.lookup = lookup;
         try {
-            Executor lane = "failed".equals(name.failure) ? patient : workers;
-            lane.execute(() -> resolve(host, name, lookup));
+            Executor executor = "failed".equals(name.failure) ? slowWorkers : workers;
+            executor.execute(() -> resolve(host, name, lookup));
         } catch (RejectedExecutionException e) {
             // The executor refused the lookup, so the waiting checks end at their own deadlines.
             name.lookup = null;
@@ -242,7 +242,7 @@ final class Resolver {
         long begun = clock.getAsLong();
         lookup.begunAt = begun;
         try {
-            List<InetAddress> addresses = service.resolve(host);
+            List<InetAddress> addresses = blockingResolver.resolve(host);
             lookup.nanos = clock.getAsLong() - begun;
             loop.accept(() -> found(host, name, lookup, addresses));
         } catch (UnknownHostException | RuntimeException e) {
@@ -255,19 +255,19 @@ final class Resolver {
 
     private void found(String host, Name name, Lookup lookup, List<InetAddress> addresses) {
         List<InetAddress> before = name.addresses;
-        name.addresses = addresses.stream().distinct().limit(MAX).toList();
+        name.addresses = addresses.stream().distinct().limit(MAX_ADDRESSES).toList();
         name.doubted = false;
         name.foundAt = clock.getAsLong();
         name.usable = USABLE;
         name.failure = null;
         denied.remove(host);
         done(name, lookup);
-        tell(host, before, name.addresses);
+        notifyMoved(host, before, name.addresses);
         Map.copyOf(denied).forEach((other, gone) -> {
             List<InetAddress> held = gone.addresses;
             if (!Collections.disjoint(held, name.addresses)) {
                 drop(other, gone);
-                tell(other, held, List.of());
+                notifyMoved(other, held, List.of());
             }
         });
     }
@@ -282,16 +282,16 @@ final class Resolver {
             name.addresses = List.of();
         }
         if (word.equals(NOT_FOUND) && !name.addresses.isEmpty() && denied.putIfAbsent(host, name) == null) {
-            name.usable = Math.min(USABLE, name.failedAt - name.foundAt + heldWhenDenied(name));
+            name.usable = Math.min(USABLE, name.failedAt - name.foundAt + keptWhenDenied(name));
             if (name.doubted || isAnothers(host, name)) {
                 drop(host, name);
             }
         }
         done(name, lookup);
-        tell(host, before, name.addresses);
+        notifyMoved(host, before, name.addresses);
     }
 
-    private static long heldWhenDenied(Name name) {
+    private static long keptWhenDenied(Name name) {
         return name.addresses.stream().anyMatch(Resolver::isPrivate) ? DENIED_PRIVATE : DENIED;
     }
 
@@ -302,7 +302,7 @@ final class Resolver {
                         && !Collections.disjoint(other.getValue().addresses, name.addresses));
     }
 
-    private void tell(String host, List<InetAddress> before, List<InetAddress> now) {
+    private void notifyMoved(String host, List<InetAddress> before, List<InetAddress> now) {
         if (!now.containsAll(before)) {
             moves.moved(host, now);
         }

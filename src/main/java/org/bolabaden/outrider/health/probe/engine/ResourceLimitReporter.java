@@ -55,7 +55,7 @@ final class ResourceLimitReporter {
     }
 
     /** Reports the end of the limit once no check has hit it for a while. */
-    void look(long now) {
+    void checkRecovery(long now) {
         if (limited && now - lastMet > QUIET) {
             limited = false;
             events.emit(UNLIMITED.reason("no resource limit was hit for " + TimeUnit.NANOSECONDS.toSeconds(QUIET)

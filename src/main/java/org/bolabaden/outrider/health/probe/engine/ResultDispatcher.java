@@ -20,11 +20,11 @@ final class ResultDispatcher {
     private static final long MIN_DELAY = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ProbeListener listener;
-    private final FaultLogThrottle broken;
+    private final FaultLogThrottle faultLog;
 
     ResultDispatcher(ProbeListener listener, EventSink events) {
         this.listener = listener;
-        this.broken = new FaultLogThrottle(events);
+        this.faultLog = new FaultLogThrottle(events);
     }
 
     void started(ScheduledCheck scheduled, long lateNanos) {
@@ -39,8 +39,8 @@ final class ResultDispatcher {
 
     /** Reports the result; returns the delay from the start of this check to the next in nanoseconds. */
     long finished(ScheduledCheck scheduled, ProbeResult result) {
-        answer(scheduled, result);
-        if (!scheduled.regular && scheduled.echoOf == null) {
+        completeWaiters(scheduled, result);
+        if (!scheduled.regular && scheduled.extraOf == null) {
             return MIN_DELAY;
         }
         try {
@@ -53,11 +53,11 @@ final class ResultDispatcher {
     }
 
     Optional<Duration> skip(ScheduledCheck scheduled) {
-        if (!scheduled.askers.isEmpty()) {
+        if (!scheduled.waiters.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return listener.skip(scheduled.prepared.backend, scheduled.doubted || scheduled.echoOf != null);
+            return listener.skip(scheduled.prepared.backend, scheduled.doubted || scheduled.extraOf != null);
         } catch (RuntimeException e) {
             reportFailure(e);
             return Optional.empty();
@@ -66,19 +66,19 @@ final class ResultDispatcher {
 
     Optional<CheckThrottlePolicy> charge(ScheduledCheck scheduled) {
         try {
-            return listener.charge(scheduled.prepared.backend, scheduled.doubted || scheduled.echoOf != null);
+            return listener.charge(scheduled.prepared.backend, scheduled.doubted || scheduled.extraOf != null);
         } catch (RuntimeException e) {
             reportFailure(e);
             return Optional.empty();
         }
     }
 
-    Optional<Duration> oneMore(ScheduledCheck scheduled, ProbeResult result) {
-        if (result.passed() || !scheduled.echoes.isEmpty() || runsCommand(scheduled.prepared)) {
+    Optional<Duration> extraCheck(ScheduledCheck scheduled, ProbeResult result) {
+        if (result.passed() || !scheduled.extras.isEmpty() || runsCommand(scheduled.prepared)) {
             return Optional.empty();
         }
         try {
-            return listener.oneMore(scheduled.prepared.backend, result);
+            return listener.extraCheck(scheduled.prepared.backend, result);
         } catch (RuntimeException e) {
             reportFailure(e);
             return Optional.empty();
@@ -90,17 +90,17 @@ final class ResultDispatcher {
         return prepared.runsCommand() || prepared.parts.stream().anyMatch(ResultDispatcher::runsCommand);
     }
 
-    private static void answer(ScheduledCheck scheduled, ProbeResult result) {
-        if (scheduled.askers.isEmpty()) {
+    private static void completeWaiters(ScheduledCheck scheduled, ProbeResult result) {
+        if (scheduled.waiters.isEmpty()) {
             return;
         }
-        List<CompletableFuture<ProbeResult>> askers = List.copyOf(scheduled.askers);
-        scheduled.askers.clear();
+        List<CompletableFuture<ProbeResult>> waiters = List.copyOf(scheduled.waiters);
+        scheduled.waiters.clear();
         // The futures are completed on another thread, so that their callbacks do not run on the loop.
-        Thread.startVirtualThread(() -> askers.forEach(asker -> asker.complete(result)));
+        Thread.startVirtualThread(() -> waiters.forEach(waiter -> waiter.complete(result)));
     }
 
     private void reportFailure(RuntimeException failure) {
-        broken.seen(Event.error("probe_listener_failed").reason(failure.toString()), System.nanoTime());
+        faultLog.seen(Event.error("probe_listener_failed").reason(failure.toString()), System.nanoTime());
     }
 }

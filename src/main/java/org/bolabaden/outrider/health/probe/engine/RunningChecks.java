@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningChecks {
     private final ConcurrencyLimit sockets;
-    private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MAX);
+    private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MAX_RUNNING);
     /** The message for waiting checks, if the limit of open files is lower than {@code max_concurrent}. */
     private final Optional<String> fewDescriptors;
 
     private final ProbeLoop loop;
     private final DueTimePriorityQueue<CheckStepWithDeadline> deadlines;
     private final ProcessRunner runner;
-    private final ResultDispatcher reports;
+    private final ResultDispatcher dispatcher;
     private final ResourceLimitReporter limits;
     private final CheckScheduler checks;
 
@@ -32,19 +32,19 @@ final class RunningChecks {
             ProbeLoop loop,
             DueTimePriorityQueue<CheckStepWithDeadline> deadlines,
             ProcessRunner runner,
-            ResultDispatcher reports,
+            ResultDispatcher dispatcher,
             ResourceLimitReporter limits,
             CheckScheduler checks) {
-        int budget = FileDescriptorBudget.ofThisProcess();
-        this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
-        this.fewDescriptors = budget < maxConcurrent
-                ? Optional.of("health checks are delayed: the open-files limit (ulimit -n)" + " allows " + budget
-                        + " checks at once, and more are due")
+        int maxDescriptors = FileDescriptorBudget.ofThisProcess();
+        this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, maxDescriptors));
+        this.fewDescriptors = maxDescriptors < maxConcurrent
+                ? Optional.of("health checks are delayed: the open-files limit (ulimit -n)" + " allows "
+                        + maxDescriptors + " checks at once, and more are due")
                 : Optional.empty();
         this.loop = loop;
         this.deadlines = deadlines;
         this.runner = runner;
-        this.reports = reports;
+        this.dispatcher = dispatcher;
         this.limits = limits;
         this.checks = checks;
     }
@@ -161,21 +161,21 @@ final class RunningChecks {
 
     /** Continues the check on a new connection. If no socket can be opened, the whole check starts again later. */
     void reconnect(CheckConnection connection, Prober.Source next) {
-        CheckSocket channel;
+        CheckSocket socket;
         try {
-            channel = loop.sockets().socket(connection.address.orElseThrow(), false);
+            socket = loop.sockets().socket(connection.address.orElseThrow(), false);
         } catch (IOException e) {
             checks.abort(connection.scheduled);
             refused(connection.scheduled, e);
             return;
         }
-        connection.restart(channel, next);
+        connection.restart(socket, next);
     }
 
     private void connect(ScheduledCheck scheduled) {
-        CheckSocket channel;
+        CheckSocket socket;
         try {
-            channel = loop.sockets().socket(scheduled.address().orElseThrow(), scheduled.prepared.overDatagrams());
+            socket = loop.sockets().socket(scheduled.address().orElseThrow(), scheduled.prepared.overDatagrams());
         } catch (IOException e) {
             sockets.release(scheduled);
             refused(scheduled, e);
@@ -186,7 +186,7 @@ final class RunningChecks {
             checks.fail(scheduled, 0, new FailureReason(Kind.UNREACHABLE), scheduled.reported(scheduled.address()));
             return;
         }
-        CheckConnection connection = new CheckConnection(scheduled, scheduled.address(), channel, loop);
+        CheckConnection connection = new CheckConnection(scheduled, scheduled.address(), socket, loop);
         begun(connection, connection.openedNanos);
         connection.start();
     }
@@ -208,6 +208,6 @@ final class RunningChecks {
         scheduled.startedNanos = opened - scheduled.dnsNanos;
         scheduled.whole().startedNanos = scheduled.startedNanos;
         deadlines.schedule(underWay, scheduled.startedNanos + scheduled.prepared.timeoutNanos);
-        reports.started(scheduled, Math.max(0, late));
+        dispatcher.started(scheduled, Math.max(0, late));
     }
 }

@@ -36,9 +36,9 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
      * For an extra check of a suspected backend, the regular check that it runs beside. It is reported, but not
      * repeated.
      */
-    final @Nullable ScheduledCheck echoOf;
+    final @Nullable ScheduledCheck extraOf;
     /** The backend's extra checks that have not ended yet. */
-    final List<ScheduledCheck> echoes = new ArrayList<>(0);
+    final List<ScheduledCheck> extras = new ArrayList<>(0);
     /** The combined check of which this check is a part, if any. */
     final @Nullable CombinedCheck partOf;
     /** The lookup, connection or command that the running check waits for. */
@@ -61,7 +61,7 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
 
     boolean amongSilent;
     private int timeoutsInARow;
-    final List<CompletableFuture<ProbeResult>> askers = new ArrayList<>(0);
+    final List<CompletableFuture<ProbeResult>> waiters = new ArrayList<>(0);
 
     private Optional<InetSocketAddress> address;
 
@@ -69,10 +69,10 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
      * For each address of a port check, the record of whether the server hangs up right after accepting. The outermost
      * check keeps it, since its parts are recreated for each run.
      */
-    private @Nullable Map<InetSocketAddress, TcpCheckWaitForClosePolicy> hangUps;
+    private @Nullable Map<InetSocketAddress, TcpCheckWaitForClosePolicy> closePolicies;
 
     /** The same record for a check of one IP address, which needs no map. */
-    private @Nullable TcpCheckWaitForClosePolicy hangUpsAtLiteral;
+    private @Nullable TcpCheckWaitForClosePolicy literalClosePolicy;
 
     ScheduledCheck(PreparedCheck prepared, boolean regular) {
         this(prepared, regular, null, null, prepared.literal);
@@ -81,12 +81,12 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     private ScheduledCheck(
             PreparedCheck prepared,
             boolean regular,
-            @Nullable ScheduledCheck echoOf,
+            @Nullable ScheduledCheck extraOf,
             @Nullable CombinedCheck partOf,
             Optional<InetSocketAddress> address) {
         this.prepared = prepared;
         this.regular = regular;
-        this.echoOf = echoOf;
+        this.extraOf = extraOf;
         this.partOf = partOf;
         this.address = address;
         // A newly scheduled backend is treated as timing out until it answers, so it cannot use the connections
@@ -95,15 +95,15 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     }
 
     /** Creates an extra check of the same backend at the same address. */
-    ScheduledCheck echo() {
-        ScheduledCheck echo = new ScheduledCheck(prepared, false, this, null, address);
-        echoes.add(echo);
-        return echo;
+    ScheduledCheck extra() {
+        ScheduledCheck extra = new ScheduledCheck(prepared, false, this, null, address);
+        extras.add(extra);
+        return extra;
     }
 
     /** Creates a part of a combined check. */
-    static ScheduledCheck part(CombinedCheck round, PreparedCheck prepared, Optional<InetSocketAddress> address) {
-        return new ScheduledCheck(prepared, false, null, round, address);
+    static ScheduledCheck part(CombinedCheck combined, PreparedCheck prepared, Optional<InetSocketAddress> address) {
+        return new ScheduledCheck(prepared, false, null, combined, address);
     }
 
     /** Records whether the last check ran into its timeout. */
@@ -122,18 +122,18 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     }
 
     /** Returns the record of whether the peer at that address hangs up after accepting. */
-    TcpCheckWaitForClosePolicy hangUpsAt(InetSocketAddress peer) {
+    TcpCheckWaitForClosePolicy closePolicyAt(InetSocketAddress peer) {
         if (partOf == null && prepared.literal.isPresent()) {
-            if (hangUpsAtLiteral == null) {
-                hangUpsAtLiteral = new TcpCheckWaitForClosePolicy();
+            if (literalClosePolicy == null) {
+                literalClosePolicy = new TcpCheckWaitForClosePolicy();
             }
-            return hangUpsAtLiteral;
+            return literalClosePolicy;
         }
         ScheduledCheck whole = whole();
-        Map<InetSocketAddress, TcpCheckWaitForClosePolicy> known = whole.hangUps;
+        Map<InetSocketAddress, TcpCheckWaitForClosePolicy> known = whole.closePolicies;
         if (known == null || known.size() > MAX_ADDRESSES) {
             known = new HashMap<>(2);
-            whole.hangUps = known;
+            whole.closePolicies = known;
         }
         return known.computeIfAbsent(peer, any -> new TcpCheckWaitForClosePolicy());
     }
@@ -153,8 +153,8 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     /**
      * Returns the address for the check's result. Sessions are sent there, so it is empty if another host was checked.
      */
-    Optional<InetSocketAddress> reported(Optional<InetSocketAddress> asked) {
-        return prepared.asksAnotherHost ? Optional.empty() : asked;
+    Optional<InetSocketAddress> reported(Optional<InetSocketAddress> checked) {
+        return prepared.asksAnotherHost ? Optional.empty() : checked;
     }
 
     /** Sets the resolved address. An unchanged address keeps its object, since it goes into every result. */
@@ -170,7 +170,7 @@ final class ScheduledCheck extends DueTimePriorityQueue.Entry {
     void change(PreparedCheck other) {
         boolean stays = other.literal.isEmpty() && other.address.equals(prepared.address);
         if (!other.literal.equals(prepared.literal)) {
-            hangUpsAtLiteral = null;
+            literalClosePolicy = null;
         }
         prepared = other;
         address = stays ? address : other.literal;

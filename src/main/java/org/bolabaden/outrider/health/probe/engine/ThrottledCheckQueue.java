@@ -30,11 +30,11 @@ final class ThrottledCheckQueue {
     /** When each check under way began that has not connected yet. */
     private final SequencedMap<ScheduledCheck, Long> connecting = new LinkedHashMap<>();
 
-    private long nextTurn;
+    private long nextSlot;
 
     ThrottledCheckQueue(TraefikProbeRateLimiter rateLimiter, long now) {
         this.rateLimiter = rateLimiter;
-        this.nextTurn = now;
+        this.nextSlot = now;
     }
 
     /** Queues a due check. One that waits already with this urgency keeps its position. */
@@ -63,15 +63,15 @@ final class ThrottledCheckQueue {
     /** Returns the next check that may start, and gives it a place; null if there is none. */
     @Nullable
     ScheduledCheck next(long now) {
-        for (Map.Entry<Urgency, SequencedSet<ScheduledCheck>> lane : waiting.entrySet()) {
-            if (!lane.getValue().isEmpty() && wait(lane.getKey(), now) == 0) {
-                ScheduledCheck scheduled = lane.getValue().removeFirst();
+        for (Map.Entry<Urgency, SequencedSet<ScheduledCheck>> entry : waiting.entrySet()) {
+            if (!entry.getValue().isEmpty() && wait(entry.getKey(), now) == 0) {
+                ScheduledCheck scheduled = entry.getValue().removeFirst();
                 underWay.add(scheduled);
                 connecting.put(scheduled, now);
                 long pause = rateLimiter
                         .spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
                         .toNanos();
-                nextTurn = nextTurn - now > 0 ? nextTurn : now + pause;
+                nextSlot = nextSlot - now > 0 ? nextSlot : now + pause;
                 return scheduled;
             }
         }
@@ -81,9 +81,9 @@ final class ThrottledCheckQueue {
     /** Returns the nanoseconds until a waiting check may start without a place being freed; at most {@code max}. */
     long idle(long now, long max) {
         long idle = max;
-        for (Map.Entry<Urgency, SequencedSet<ScheduledCheck>> lane : waiting.entrySet()) {
-            if (!lane.getValue().isEmpty()) {
-                idle = Math.min(idle, wait(lane.getKey(), now));
+        for (Map.Entry<Urgency, SequencedSet<ScheduledCheck>> entry : waiting.entrySet()) {
+            if (!entry.getValue().isEmpty()) {
+                idle = Math.min(idle, wait(entry.getKey(), now));
             }
         }
         return idle;
@@ -96,13 +96,13 @@ final class ThrottledCheckQueue {
         return switch (urgency) {
             case AT_ONCE -> 0;
             case URGENT -> underWay.size() < rateLimiter.window() + URGENT_PLACES ? 0 : untilOverdue(now);
-            case FIRST -> underWay.isEmpty() ? 0 : untilTurn(now);
-            case ROUTINE -> untilTurn(now);
+            case FIRST -> underWay.isEmpty() ? 0 : untilSlot(now);
+            case ROUTINE -> untilSlot(now);
         };
     }
 
-    private long untilTurn(long now) {
-        return underWay.size() < rateLimiter.window() ? Math.max(0, nextTurn - now) : Long.MAX_VALUE;
+    private long untilSlot(long now) {
+        return underWay.size() < rateLimiter.window() ? Math.max(0, nextSlot - now) : Long.MAX_VALUE;
     }
 
     private long untilOverdue(long now) {
@@ -115,7 +115,7 @@ final class ThrottledCheckQueue {
     /** Returns true if no check waits or holds a place, and the next one could start at once. */
     boolean isUnused(long now) {
         return underWay.isEmpty()
-                && nextTurn - now <= 0
+                && nextSlot - now <= 0
                 && waiting.values().stream().allMatch(Set::isEmpty);
     }
 }

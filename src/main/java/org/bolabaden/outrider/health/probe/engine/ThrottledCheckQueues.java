@@ -14,14 +14,14 @@ final class ThrottledCheckQueues {
     private final Map<TraefikProbeRateLimiter, ThrottledCheckQueue> queues = new HashMap<>();
 
     /** Queues a due check at its edge. */
-    void add(ScheduledCheck scheduled, CheckThrottlePolicy charge, long now) {
-        ThrottledCheckQueue queue =
-                queues.computeIfAbsent(charge.rateLimiter(), rateLimiter -> new ThrottledCheckQueue(rateLimiter, now));
+    void add(ScheduledCheck scheduled, CheckThrottlePolicy throttle, long now) {
+        ThrottledCheckQueue queue = queues.computeIfAbsent(
+                throttle.rateLimiter(), rateLimiter -> new ThrottledCheckQueue(rateLimiter, now));
         if (!queue.equals(scheduled.edge)) {
             remove(scheduled);
         }
         scheduled.edge = queue;
-        queue.add(scheduled, charge.urgency());
+        queue.add(scheduled, throttle.urgency());
     }
 
     /** Takes a check out of its edge's queue, and frees its place there. */

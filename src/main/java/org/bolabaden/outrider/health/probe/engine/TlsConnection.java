@@ -37,15 +37,15 @@ final class TlsConnection implements Connection {
         NOTHING_MORE
     }
 
-    private final CheckSocket channel;
+    private final CheckSocket socket;
     private final Callable<SSLEngine> engines;
     private @Nullable SSLEngine engine;
     private @Nullable Exception engineFailure;
     private ByteBuffer encrypted = ByteBuffer.allocate(2048);
     private ByteBuffer unsent = NOTHING;
 
-    TlsConnection(CheckSocket channel, Callable<SSLEngine> engines) {
-        this.channel = channel;
+    TlsConnection(CheckSocket socket, Callable<SSLEngine> engines) {
+        this.socket = socket;
         this.engines = engines;
     }
 
@@ -116,7 +116,7 @@ final class TlsConnection implements Connection {
     @Override
     public int read(ByteBuffer into) throws IOException {
         int start = into.position();
-        boolean open = channel.read(makeRoom()) >= 0;
+        boolean open = socket.read(makeRoom()) >= 0;
         SSLEngineResult result = unwrap(into);
         while (advanced(result)) {
             if (result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
@@ -149,7 +149,7 @@ final class TlsConnection implements Connection {
     }
 
     private int fill() throws IOException {
-        int read = channel.read(makeRoom());
+        int read = socket.read(makeRoom());
         if (read < 0) {
             throw new EOFException("closed during the TLS handshake");
         }
@@ -194,7 +194,7 @@ final class TlsConnection implements Connection {
             throw new SSLException("cannot encrypt: " + result.getStatus());
         }
         scratch.flip();
-        channel.write(scratch);
+        socket.write(scratch);
         unsent = scratch.hasRemaining()
                 ? ByteBuffer.allocate(scratch.remaining()).put(scratch).flip()
                 : NOTHING;
@@ -202,7 +202,7 @@ final class TlsConnection implements Connection {
 
     private boolean flush() throws IOException {
         if (unsent.hasRemaining()) {
-            channel.write(unsent);
+            socket.write(unsent);
         }
         return !unsent.hasRemaining();
     }

@@ -38,7 +38,7 @@ final class TlsContexts {
 
     /** What a context is made of. It has the host name only if the JDK cannot verify that. */
     private record Needed(
-            Optional<Path> authorities,
+            Optional<Path> ca,
             Optional<HealthCheckTlsSettings.Credentials> credentials,
             boolean verified,
             Optional<String> host) {}
@@ -68,7 +68,7 @@ final class TlsContexts {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (!HostName.isAddress(name)) {
-            parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.asked(name)));
+            parameters.setServerNames(List.of(BrowserStyleHostnameVerifier.serverName(name)));
         }
         if (peer.http2()) {
             parameters.setApplicationProtocols(new String[] {"h2"});
@@ -79,12 +79,12 @@ final class TlsContexts {
     }
 
     private SSLContext of(ExpectedTlsIdentity peer) {
-        Needed files = new Needed(peer.authorities(), peer.credentials(), peer.verified(), unusualName(peer));
-        if (files.verified && files.authorities.isEmpty() && files.credentials.isEmpty() && files.host.isEmpty()) {
+        Needed files = new Needed(peer.ca(), peer.credentials(), peer.verified(), unusualName(peer));
+        if (files.verified && files.ca.isEmpty() && files.credentials.isEmpty() && files.host.isEmpty()) {
             return system.get();
         }
         try {
-            List<Stamp> stamps = PemFiles.stamps(files.authorities, files.credentials);
+            List<Stamp> stamps = PemFiles.stamps(files.ca, files.credentials);
             Loaded known = loaded.get(files);
             if (known != null && known.stamps().equals(stamps)) {
                 return known.context();
@@ -102,8 +102,7 @@ final class TlsContexts {
     }
 
     private static SSLContext read(Needed files) {
-        TrustManager[] trust =
-                files.verified ? SystemTrustManager.managers(files.authorities) : TrustAllManager.managers();
+        TrustManager[] trust = files.verified ? SystemTrustManager.managers(files.ca) : TrustAllManager.managers();
         KeyManager[] keys = files.credentials.map(PemFiles::credentials).orElse(null);
         try {
             SSLContext context = SSLContext.getInstance("TLS");

@@ -4,8 +4,8 @@ import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells an edge's rate limiter how one connection fares until its handshake has ended. Only the time in which the connection
- * waits for the edge is counted, not that in which this process computes. Confined to the loop's thread.
+ * Tells an edge's rate limiter how one connection fares until its handshake has ended. Only the time in which the
+ * connection waits for the edge is counted, not that in which this process computes. Confined to the loop's thread.
  */
 final class TraefikHandshakeLatencyTracker {
     private static final int MAX_ROUND_TRIPS = 2;

@@ -41,10 +41,11 @@ sealed interface BodyMatcher {
 
     /** Stores the body, up to the limit, for the expectations that need all of it: a regex or JSON values. */
     final class Whole implements BodyMatcher {
-        private static final int DEEPEST = 64;
+        private static final int MAX_DEPTH = 64;
         private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-                .streamReadConstraints(
-                        StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .build())
                 .build());
 
         private final HttpMatcher matcher;

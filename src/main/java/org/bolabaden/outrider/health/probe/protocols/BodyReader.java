@@ -20,7 +20,7 @@ public final class BodyReader {
 
     /** Returns the outcome on an empty body at once; for any other body the check goes on reading. */
     NextProberAction begin() {
-        return framing.ended() ? judgement() : NextProberAction.LISTEN;
+        return framing.ended() ? outcome() : NextProberAction.LISTEN;
     }
 
     NextProberAction feed(ByteBuffer bytes) {
@@ -33,7 +33,7 @@ public final class BodyReader {
                         return NextProberAction.PASSED;
                     }
                     if (seen == MAX_BODY_BYTES) {
-                        return judgement();
+                        return outcome();
                     }
                 }
                 case FRAME -> {}
@@ -42,17 +42,17 @@ public final class BodyReader {
                 }
             }
             if (framing.ended()) {
-                return judgement();
+                return outcome();
             }
         }
         return NextProberAction.LISTEN;
     }
 
     NextProberAction endOfStream() {
-        return framing.endsWithStream() ? judgement() : HttpProber.TRUNCATED;
+        return framing.endsWithStream() ? outcome() : HttpProber.TRUNCATED;
     }
 
-    private NextProberAction judgement() {
+    private NextProberAction outcome() {
         return matcher.atEnd() ? NextProberAction.PASSED : MISMATCH;
     }
 }

@@ -43,14 +43,14 @@ public final class DnsProber implements Prober {
 
     private final Source source;
     private final int id;
-    private final EmbeddedChannel answers = new EmbeddedChannel();
+    private final EmbeddedChannel responses = new EmbeddedChannel();
 
     private DnsProber(Source source, int id) {
         this.source = source;
         this.id = id;
         // Buffers come from the heap and are never released, because an abandoned check has no chance to release them.
-        answers.config().setAllocator(new UnpooledByteBufAllocator(false, true));
-        answers.pipeline().addLast(new TcpDnsResponseDecoder());
+        responses.config().setAllocator(new UnpooledByteBufAllocator(false, true));
+        responses.pipeline().addLast(new TcpDnsResponseDecoder());
     }
 
     @Override
@@ -62,25 +62,25 @@ public final class DnsProber implements Prober {
     public NextProberAction received(ByteBuffer bytes) {
         ByteBuf piece = Unpooled.copiedBuffer(bytes);
         try {
-            answers.writeInbound(
+            responses.writeInbound(
                     source.datagrams
                             ? Unpooled.wrappedBuffer(Unpooled.copyShort(piece.readableBytes()), piece)
                             : piece);
         } catch (DecoderException garbage) {
             return new NextProberAction.Failed(Kind.PROTOCOL);
         }
-        DnsResponse answer = answers.readInbound();
-        if (answer == null) {
+        DnsResponse response = responses.readInbound();
+        if (response == null) {
             return source.datagrams ? new NextProberAction.Failed(Kind.PROTOCOL) : NextProberAction.LISTEN;
         }
         try {
-            if (answer.id() != id) {
+            if (response.id() != id) {
                 // Over UDP this may be a late response to an earlier user of our port, so the check keeps listening.
                 return source.datagrams ? NextProberAction.LISTEN : new NextProberAction.Failed(Kind.PROTOCOL);
             }
-            return source.judge(answer);
+            return source.judge(response);
         } finally {
-            answer.release();
+            response.release();
         }
     }
 
@@ -95,7 +95,7 @@ public final class DnsProber implements Prober {
             this.datagrams = check.transport() == HealthCheckDefinition.Dns.Transport.UDP;
             this.type = DnsRecordType.valueOf(check.record().name());
             this.query = encoded(new DefaultDnsQuestion(check.query(), type), datagrams);
-            this.expected = check.response();
+            this.expected = check.answer();
         }
 
         private static byte[] encoded(DefaultDnsQuestion question, boolean datagram) {
@@ -129,15 +129,15 @@ public final class DnsProber implements Prober {
             return datagrams;
         }
 
-        private NextProberAction judge(DnsResponse answer) {
-            if (!answer.code().equals(DnsResponseCode.NOERROR)) {
+        private NextProberAction judge(DnsResponse response) {
+            if (!response.code().equals(DnsResponseCode.NOERROR)) {
                 // The detail is the code's name as name servers log it: NoError, NXDomain, ServFail.
-                String word = answer.code().toString();
+                String word = response.code().toString();
                 return failed(word.substring(0, word.indexOf('(')).toLowerCase(Locale.ROOT));
             }
             boolean any = false;
-            for (int i = 0; i < answer.count(DnsSection.ANSWER); i++) {
-                DnsRecord record = answer.recordAt(DnsSection.ANSWER, i);
+            for (int i = 0; i < response.count(DnsSection.ANSWER); i++) {
+                DnsRecord record = response.recordAt(DnsSection.ANSWER, i);
                 if (!record.type().equals(type)) {
                     continue;
                 }
@@ -146,39 +146,39 @@ public final class DnsProber implements Prober {
                     return NextProberAction.PASSED;
                 }
             }
-            return failed(answer.isTruncated() ? "truncated" : any ? "mismatch" : "no_record");
+            return failed(response.isTruncated() ? "truncated" : any ? "mismatch" : "no_record");
         }
 
         private static NextProberAction failed(String word) {
             return new NextProberAction.Failed(ANSWER, word);
         }
 
-        private static boolean is(String desired, DnsRecord record) {
+        private static boolean is(String expected, DnsRecord record) {
             if (record instanceof DnsPtrRecord pointer) {
-                return sameName(desired, pointer.hostname());
+                return sameName(expected, pointer.hostname());
             }
             if (!(record instanceof DnsRawRecord raw)) {
                 return false;
             }
             ByteBuf content = raw.content().slice();
             if (record.type().equals(DnsRecordType.A) || record.type().equals(DnsRecordType.AAAA)) {
-                return sameAddress(desired, ByteBufUtil.getBytes(content));
+                return sameAddress(expected, ByteBufUtil.getBytes(content));
             }
             return record.type().equals(DnsRecordType.TXT)
-                    ? desired.equals(text(content))
-                    : sameName(desired, DefaultDnsRecordDecoder.decodeName(content));
+                    ? expected.equals(text(content))
+                    : sameName(expected, DefaultDnsRecordDecoder.decodeName(content));
         }
 
-        private static boolean sameAddress(String desired, byte[] address) {
+        private static boolean sameAddress(String expected, byte[] address) {
             try {
-                return InetAddress.ofLiteral(desired).equals(InetAddress.getByAddress(address));
+                return InetAddress.ofLiteral(expected).equals(InetAddress.getByAddress(address));
             } catch (UnknownHostException anotherLength) {
                 return false;
             }
         }
 
-        private static boolean sameName(String desired, String name) {
-            return rooted(desired).equalsIgnoreCase(rooted(name));
+        private static boolean sameName(String expected, String name) {
+            return rooted(expected).equalsIgnoreCase(rooted(name));
         }
 
         private static String rooted(String name) {

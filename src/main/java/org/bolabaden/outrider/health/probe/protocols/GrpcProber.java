@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * {string service = 1;}} and {@code HealthCheckResponse {ServingStatus status = 1;}}, each behind five bytes that say
  * whether it is compressed, and how long it is. They are small enough to need no library.
  */
-public final class GrpcProber implements Http2Prober.Answer {
+public final class GrpcProber implements Http2Prober.ResponseHandler {
     /** The gRPC call failed, or the server reports that it is not serving; the detail says which. */
     private static final Kind GRPC = new Kind("grpc");
 
@@ -50,7 +50,7 @@ public final class GrpcProber implements Http2Prober.Answer {
                     new AsciiString(check.schedule().timeout().toMillis() + "m"),
                     AsciiString.cached("user-agent"),
                     new AsciiString(userAgent));
-            return new Source(new Http2Prober.Request(headers, question(check.service())));
+            return new Source(new Http2Prober.Request(headers, encodeRequest(check.service())));
         }
 
         @Override
@@ -122,7 +122,7 @@ public final class GrpcProber implements Http2Prober.Answer {
     }
 
     /** Encodes the health request for a service; the empty name stands for the whole server. */
-    private static ByteBuffer question(String service) {
+    private static ByteBuffer encodeRequest(String service) {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         byte[] name = service.getBytes(StandardCharsets.UTF_8);
         if (name.length > 0) {

@@ -49,20 +49,20 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
 
         @Override
         public NextProberAction connected(Instant now, ProbeResultDetails details) {
-            NextProberAction step = http1.connected(now, details);
-            if (!(step instanceof NextProberAction.Say said)) {
-                return step;
+            NextProberAction action = http1.connected(now, details);
+            if (!(action instanceof NextProberAction.Say say)) {
+                return action;
             }
-            http2 = new Http2Prober(request(said, scheme), new Answer(http1));
+            http2 = new Http2Prober(request(say, scheme), new TranslatingHandler(http1));
             return http2.connected(now, details);
         }
 
         @Override
         public NextProberAction received(ByteBuffer bytes) {
-            NextProberAction step = http2.received(bytes);
-            return step instanceof NextProberAction.Reconnect again
+            NextProberAction action = http2.received(bytes);
+            return action instanceof NextProberAction.Reconnect again
                     ? new NextProberAction.Reconnect(new Http1ToHttp2Adapter(again.next(), scheme))
-                    : step;
+                    : action;
         }
 
         @Override
@@ -77,9 +77,9 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
     }
 
     /** Converts an HTTP/1.1 request (ASCII lines, an empty line, the body) into an HTTP/2 request. */
-    private static Http2Prober.Request request(NextProberAction.Say said, String scheme) {
-        ByteBuffer bytes = ByteBuffer.allocate(said.length());
-        said.writeTo(bytes);
+    private static Http2Prober.Request request(NextProberAction.Say say, String scheme) {
+        ByteBuffer bytes = ByteBuffer.allocate(say.length());
+        say.writeTo(bytes);
         String text = new String(bytes.array(), StandardCharsets.ISO_8859_1);
         int end = text.indexOf("\r\n\r\n");
         String[] lines = text.substring(0, end).split("\r\n", -1);
@@ -100,24 +100,24 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
     }
 
     /** Rewrites an HTTP/2 response as HTTP/1.1. The body ends with the stream, or at its announced length. */
-    private record Answer(Prober http1) implements Http2Prober.Answer {
+    private record TranslatingHandler(Prober http1) implements Http2Prober.ResponseHandler {
         @Override
         public NextProberAction headers(Http2Headers headers, boolean last) {
-            NextProberAction step = NextProberAction.LISTEN;
+            NextProberAction action = NextProberAction.LISTEN;
             if (headers.status() != null) {
-                step = Http2StatusCodeParser.of(headers) == 0
+                action = Http2StatusCodeParser.of(headers) == 0
                         ? new NextProberAction.Failed(FailureReason.Kind.PROTOCOL)
                         : http1.received(ByteBuffer.wrap(head(headers)));
             } else if (!last) {
                 return new NextProberAction.Failed(FailureReason.Kind.PROTOCOL);
             }
-            return last ? ended(step) : step;
+            return last ? ended(action) : action;
         }
 
         @Override
         public NextProberAction data(ByteBuffer data, boolean last) {
-            NextProberAction step = data.hasRemaining() ? http1.received(data) : NextProberAction.LISTEN;
-            return last ? ended(step) : step;
+            NextProberAction action = data.hasRemaining() ? http1.received(data) : NextProberAction.LISTEN;
+            return last ? ended(action) : action;
         }
 
         @Override
@@ -125,8 +125,8 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
             return http1.status();
         }
 
-        private NextProberAction ended(NextProberAction step) {
-            return step == NextProberAction.LISTEN ? http1.endOfStream() : step;
+        private NextProberAction ended(NextProberAction action) {
+            return action == NextProberAction.LISTEN ? http1.endOfStream() : action;
         }
 
         private static byte[] head(Http2Headers headers) {

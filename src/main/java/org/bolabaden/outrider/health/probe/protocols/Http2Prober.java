@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.probe.ProbeResultDetails;
 
 /**
  * One request over HTTP/2 and its response. Netty's codec converts between bytes and frames in an embedded channel; a
- * {@link Answer} judges the response. The peer's settings and pings are answered as they come.
+ * {@link ResponseHandler} judges the response. The peer's settings and pings are answered as they come.
  *
  * <p>A peer can make it hold one block of headers (16 KiB) and one frame (16 KiB), and have it read 256 KiB in all.
  */
@@ -32,7 +32,7 @@ final class Http2Prober implements Prober {
     private static final int MAX_HEADER_BYTES = 16 * 1024;
 
     private final Request request;
-    private final Answer response;
+    private final ResponseHandler handler;
     private final EmbeddedChannel channel = new EmbeddedChannel(false, false);
     private final Http2ConnectionHandler frames = frames();
     private int stream;
@@ -59,7 +59,7 @@ final class Http2Prober implements Prober {
      * Judges an HTTP/2 response as it arrives; {@link NextProberAction#LISTEN} means undecided. It must not be called
      * after the last frame.
      */
-    interface Answer {
+    interface ResponseHandler {
         /** Takes a block of headers: those of an interim response, of the final response, or the trailers. */
         NextProberAction headers(Http2Headers headers, boolean last);
 
@@ -70,9 +70,9 @@ final class Http2Prober implements Prober {
         int status();
     }
 
-    Http2Prober(Request request, Answer response) {
+    Http2Prober(Request request, ResponseHandler handler) {
         this.request = request;
-        this.response = response;
+        this.handler = handler;
     }
 
     @Override
@@ -88,15 +88,15 @@ final class Http2Prober implements Prober {
         ChannelHandlerContext context = channel.pipeline().context(frames);
         stream = frames.connection().local().incrementAndGetNextStreamId();
         boolean bodiless = !request.body.hasRemaining();
-        ChannelFuture asked =
+        ChannelFuture written =
                 frames.encoder().writeHeaders(context, stream, request.headers, 0, bodiless, context.newPromise());
         if (!bodiless) {
             ByteBuf body = Unpooled.wrappedBuffer(request.body.duplicate());
-            asked = frames.encoder().writeData(context, stream, body, 0, true, context.newPromise());
+            written = frames.encoder().writeData(context, stream, body, 0, true, context.newPromise());
         }
         channel.flush();
-        if (asked.cause() != null) {
-            throw new IllegalStateException("cannot encode the health check's HTTP/2 request", asked.cause());
+        if (written.cause() != null) {
+            throw new IllegalStateException("cannot encode the health check's HTTP/2 request", written.cause());
         }
         return new NextProberAction.Say(unsent());
     }
@@ -120,7 +120,7 @@ final class Http2Prober implements Prober {
 
     @Override
     public int status() {
-        return response.status();
+        return handler.status();
     }
 
     private Http2ConnectionHandler frames() {
@@ -165,7 +165,7 @@ final class Http2Prober implements Prober {
         public void onHeadersRead(
                 ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean last) {
             if (outcome == NextProberAction.LISTEN) {
-                decide(response.headers(headers, last));
+                decide(handler.headers(headers, last));
             }
         }
 
@@ -185,7 +185,7 @@ final class Http2Prober implements Prober {
         @Override
         public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean last) {
             if (outcome == NextProberAction.LISTEN) {
-                decide(response.data(data.nioBuffer(), last));
+                decide(handler.data(data.nioBuffer(), last));
             }
             // Reporting all bytes as consumed lets the peer send as many again.
             return data.readableBytes() + padding;

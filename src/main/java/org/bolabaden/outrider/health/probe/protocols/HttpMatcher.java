@@ -55,7 +55,7 @@ final class HttpMatcher {
     }
 
     /** Creates the matcher for one response's body. Call it only if the check expects something of the body. */
-    BodyMatcher judge() {
+    BodyMatcher bodyMatcher() {
         BodyPattern alone = text;
         return alone != null && regex == null && expectation.json().isEmpty()
                 ? new BodyMatcher.Containing(alone)

@@ -49,7 +49,7 @@ public final class HttpProber implements Prober {
 
     @Override
     public NextProberAction connected(Instant now, ProbeResultDetails details) {
-        return source.said;
+        return source.say;
     }
 
     @Override
@@ -206,14 +206,14 @@ public final class HttpProber implements Prober {
             return COMPRESSED;
         }
         boolean bodiless = matcher.head || status == 204 || status == 304 || status == 101;
-        body = new BodyReader(matcher.judge(), bodiless ? BodyFraming.ofLength(0) : seen.framing());
+        body = new BodyReader(matcher.bodyMatcher(), bodiless ? BodyFraming.ofLength(0) : seen.framing());
         return body.begin();
     }
 
     /** What an HTTP check sends, as bytes that are ready to go, and what it awaits. */
     public static final class Source implements Prober.Source {
         private final HttpRequest request;
-        private final NextProberAction.Say said;
+        private final NextProberAction.Say say;
         private final HttpMatcher matcher;
         private final int redirects;
 
@@ -224,18 +224,18 @@ public final class HttpProber implements Prober {
          * @param host the {@code Host} header
          */
         public static Source of(
-                HealthCheckDefinition.Http.Request asked,
+                HealthCheckDefinition.Http.Request request,
                 HealthCheckDefinition.Http.Expectation expected,
                 String scheme,
                 String host,
                 String userAgent) {
-            HttpMatcher matcher = new HttpMatcher(expected, asked);
-            return new Source(HttpRequest.of(asked, scheme, host, userAgent, matcher.wantsBody()), matcher, 0);
+            HttpMatcher matcher = new HttpMatcher(expected, request);
+            return new Source(HttpRequest.of(request, scheme, host, userAgent, matcher.wantsBody()), matcher, 0);
         }
 
         private Source(HttpRequest request, HttpMatcher matcher, int redirects) {
             this.request = request;
-            this.said = new NextProberAction.Say(request.bytes());
+            this.say = new NextProberAction.Say(request.bytes());
             this.matcher = matcher;
             this.redirects = redirects;
         }
@@ -247,7 +247,7 @@ public final class HttpProber implements Prober {
 
         @Override
         public boolean saysTheSame(Prober.Source other) {
-            return other instanceof Source http && said.same(http.said);
+            return other instanceof Source http && say.same(http.say);
         }
     }
 }

@@ -21,30 +21,30 @@ public record HttpRequest(
     private static final int MAX_PATH = 1024;
 
     static HttpRequest of(
-            HealthCheckDefinition.Http.Request asked,
+            HealthCheckDefinition.Http.Request request,
             String scheme,
             String host,
             String userAgent,
             boolean plainBodyWanted) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("User-Agent", userAgent);
-        boolean literal = asked.literalVersion().isPresent();
+        boolean literal = request.literalVersion().isPresent();
         if (!literal) {
             headers.put("Accept", "*/*");
         }
         if (plainBodyWanted && !literal) {
             headers.put("Accept-Encoding", "identity");
         }
-        asked.headers().forEach((name, value) -> {
+        request.headers().forEach((name, value) -> {
             headers.keySet().removeIf(name::equalsIgnoreCase);
             headers.put(name, value);
         });
         return new HttpRequest(
-                asked.method(),
-                asked.path(),
-                asked.literalVersion().orElse("HTTP/1.1"),
+                request.method(),
+                request.path(),
+                request.literalVersion().orElse("HTTP/1.1"),
                 scheme,
-                literal && asked.host().isEmpty() ? "" : host,
+                literal && request.host().isEmpty() ? "" : host,
                 headers);
     }
 

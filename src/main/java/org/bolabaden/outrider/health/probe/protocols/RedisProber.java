@@ -41,7 +41,7 @@ public final class RedisProber implements Prober {
 
     private final Source source;
     private final RedisReplyReader replies = new RedisReplyReader(MAX_RESPONSE);
-    private final Queue<SentCommand> asked = new ArrayDeque<>();
+    private final Queue<SentCommand> pending = new ArrayDeque<>();
     private Optional<String> refusedLogin = Optional.empty();
 
     private RedisProber(Source source) {
@@ -58,7 +58,7 @@ public final class RedisProber implements Prober {
 
     @Override
     public NextProberAction connected(Instant now, ProbeResultDetails details) {
-        return source.introduction(now, asked);
+        return source.introduction(now, pending);
     }
 
     @Override
@@ -66,16 +66,16 @@ public final class RedisProber implements Prober {
         try {
             replies.feed(bytes);
             for (Optional<Reply> reply = replies.next(); reply.isPresent(); reply = replies.next()) {
-                SentCommand request = asked.poll();
-                if (request == null) {
+                SentCommand command = pending.poll();
+                if (command == null) {
                     return new NextProberAction.Failed(Kind.PROTOCOL);
                 }
-                Optional<String> wrong = judge(request, reply.get());
+                Optional<String> wrong = judge(command, reply.get());
                 if (wrong.isPresent()) {
                     return new NextProberAction.Failed(
                             isPrimaryInReadPool(wrong.get()) ? Kind.ABSENT : REDIS, wrong.get());
                 }
-                if (asked.isEmpty()) {
+                if (pending.isEmpty()) {
                     return NextProberAction.PASSED;
                 }
             }
@@ -91,18 +91,18 @@ public final class RedisProber implements Prober {
     }
 
     /** What is wrong with the response; empty: nothing. */
-    private Optional<String> judge(SentCommand request, Reply reply) {
+    private Optional<String> judge(SentCommand command, Reply reply) {
         if (reply instanceof Reply.Refusal refusal) {
-            if (request == SentCommand.AUTH && refusal.code().equals(NO_PASSWORD)) {
+            if (command == SentCommand.AUTH && refusal.code().equals(NO_PASSWORD)) {
                 // A Redis without a password refuses AUTH but answers other commands. So the check fails only if a
                 // later command is refused too.
                 refusedLogin = Optional.of(refusal.code());
                 return Optional.empty();
             }
-            source.refused(refusedLogin.isPresent() ? SentCommand.AUTH : request);
+            source.refused(refusedLogin.isPresent() ? SentCommand.AUTH : command);
             return refusedLogin.or(() -> Optional.of(refusal.code()));
         }
-        return switch (request) {
+        return switch (command) {
             case AUTH -> Optional.empty();
             case PING ->
                 reply instanceof Reply.Text text && text.value().equals("PONG")
@@ -116,12 +116,12 @@ public final class RedisProber implements Prober {
     /** Judges the response to ROLE: {@code master, offset, [replicas]} or {@code slave, host, port, state, offset}. */
     private Optional<String> role(Reply reply) {
         List<String> words = reply instanceof Reply.Several ? reply.words() : List.of();
-        String said = words.isEmpty() ? "" : words.getFirst();
+        String role = words.isEmpty() ? "" : words.getFirst();
         String expected =
                 source.check.role().orElseThrow() == HealthCheckDefinition.Redis.Role.PRIMARY ? "master" : "slave";
-        if (!said.equals(expected)) {
+        if (!role.equals(expected)) {
             return Optional.of(
-                    switch (said) {
+                    switch (role) {
                         case "master" -> "is_primary";
                         case "slave" -> "is_replica";
                         case "sentinel" -> "is_sentinel";
@@ -155,7 +155,7 @@ public final class RedisProber implements Prober {
         private static final Pattern HEARD = Pattern.compile("master_last_io_seconds_ago:([0-9]{1,9})");
 
         private final HealthCheckDefinition.Redis check;
-        private final List<SentCommand> requests;
+        private final List<SentCommand> sentCommands;
         private volatile @Nullable Introduction prepared;
 
         /** The encoded commands of a check, and when their password was read. */
@@ -168,7 +168,7 @@ public final class RedisProber implements Prober {
             all.add(SentCommand.PING);
             check.role().ifPresent(role -> all.add(SentCommand.ROLE));
             check.maxLag().ifPresent(lag -> all.add(SentCommand.INFO));
-            this.requests = List.copyOf(all);
+            this.sentCommands = List.copyOf(all);
             if (check.login().isEmpty()) {
                 prepared = new Introduction(Instant.MAX, commands(Optional.empty()));
             }
@@ -179,17 +179,17 @@ public final class RedisProber implements Prober {
             return new RedisProber(this);
         }
 
-        private NextProberAction introduction(Instant now, Queue<SentCommand> asked) {
+        private NextProberAction introduction(Instant now, Queue<SentCommand> pending) {
             Introduction known = prepared;
             if (known == null || now.minus(MEMORY).isAfter(known.at())) {
                 return new NextProberAction.Prepare(() -> prepared = new Introduction(now, withPassword()));
             }
-            asked.addAll(requests);
+            pending.addAll(sentCommands);
             return known.words();
         }
 
-        private void refused(SentCommand request) {
-            if (request == SentCommand.AUTH) {
+        private void refused(SentCommand command) {
+            if (command == SentCommand.AUTH) {
                 prepared = null;
             }
         }
@@ -210,8 +210,8 @@ public final class RedisProber implements Prober {
 
         private NextProberAction commands(Optional<String> password) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
-            for (SentCommand request : requests) {
-                switch (request) {
+            for (SentCommand sent : sentCommands) {
+                switch (sent) {
                     case AUTH -> {
                         List<String> command = new ArrayList<>(List.of("AUTH"));
                         check.login().orElseThrow().user().ifPresent(command::add);

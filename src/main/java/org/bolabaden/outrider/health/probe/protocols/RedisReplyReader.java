@@ -20,10 +20,10 @@ final class RedisReplyReader {
     private static final int MAX_LINE = 64 * 1024;
     // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
     private static final int MAX_VALUES = 20_000;
-    private static final int DEEPEST = 4;
+    private static final int MAX_DEPTH = 4;
     private static final String TYPES = "+-:$*";
 
-    private final int max;
+    private final int maxBytes;
     private final Deque<Open> lists = new ArrayDeque<>();
     private byte[] bytes = new byte[512];
     private int filled;
@@ -35,15 +35,15 @@ final class RedisReplyReader {
     private @Nullable Reply whole;
 
     /** A list whose values are still coming. */
-    private record Open(int desired, List<Reply> values) {}
+    private record Open(int expected, List<Reply> values) {}
 
     /**
      * Creates a reader for a new connection.
      *
-     * @param max the most bytes that one reply may have
+     * @param maxBytes the most bytes that one reply may have
      */
-    RedisReplyReader(int max) {
-        this.max = max;
+    RedisReplyReader(int maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     /** Appends bytes received from Redis to the parser's buffer. */
@@ -55,11 +55,11 @@ final class RedisReplyReader {
             read = 0;
         }
         int needed = filled + more.remaining();
-        if (needed > max + MAX_LINE) {
+        if (needed > maxBytes + MAX_LINE) {
             throw tooLong();
         }
         if (needed > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(needed, Math.min(bytes.length * 2, max)));
+            bytes = Arrays.copyOf(bytes, Math.max(needed, Math.min(bytes.length * 2, maxBytes)));
         }
         int length = more.remaining();
         more.get(bytes, filled, length);
@@ -111,7 +111,7 @@ final class RedisReplyReader {
             }
         }
         searched = Math.max(read, filled - 1);
-        if (filled - read > Math.min(MAX_LINE, max)) {
+        if (filled - read > Math.min(MAX_LINE, maxBytes)) {
             throw tooLong();
         }
         return -1;
@@ -126,7 +126,7 @@ final class RedisReplyReader {
     }
 
     private boolean text(long length, int from) throws RedisProtocolException {
-        if (length > max) {
+        if (length > maxBytes) {
             throw tooLong();
         }
         if (length < 0) {
@@ -151,13 +151,13 @@ final class RedisReplyReader {
         taken += next - read;
         values++;
         read = next;
-        if (taken > max || values > MAX_VALUES) {
+        if (taken > maxBytes || values > MAX_VALUES) {
             throw tooLong();
         }
     }
 
     private void open(long count) throws RedisProtocolException {
-        if (count > MAX_VALUES || lists.size() >= DEEPEST) {
+        if (count > MAX_VALUES || lists.size() >= MAX_DEPTH) {
             throw tooLong();
         }
         if (count <= 0) {
@@ -172,7 +172,7 @@ final class RedisReplyReader {
         while (!lists.isEmpty()) {
             Open list = lists.peek();
             list.values().add(complete);
-            if (list.values().size() < list.desired()) {
+            if (list.values().size() < list.expected()) {
                 return;
             }
             lists.pop();

@@ -34,7 +34,7 @@ public final class TcpProber implements Prober {
     @Override
     public NextProberAction received(ByteBuffer bytes) {
         seen += bytes.remaining();
-        return listener.heard(bytes);
+        return listener.received(bytes);
     }
 
     @Override
@@ -44,14 +44,14 @@ public final class TcpProber implements Prober {
 
     /** Decides whether the bytes from the peer are the expected ones. */
     private sealed interface Listener {
-        NextProberAction heard(ByteBuffer bytes);
+        NextProberAction received(ByteBuffer bytes);
 
         NextProberAction endOfStream();
     }
 
     private record AnythingGoes() implements Listener {
         @Override
-        public NextProberAction heard(ByteBuffer bytes) {
+        public NextProberAction received(ByteBuffer bytes) {
             return NextProberAction.PASSED;
         }
 
@@ -72,7 +72,7 @@ public final class TcpProber implements Prober {
         }
 
         @Override
-        public NextProberAction heard(ByteBuffer bytes) {
+        public NextProberAction received(ByteBuffer bytes) {
             while (bytes.hasRemaining()) {
                 matched = pattern.next(matched, bytes.get());
                 seen++;
@@ -97,11 +97,11 @@ public final class TcpProber implements Prober {
      * doubled.
      */
     private static final class ForExpression implements Listener {
-        private static final int MAX = 16 * 1024;
+        private static final int MAX_BUFFERED = 16 * 1024;
         private static final int MAX_TRIES = 64;
 
         private final Pattern pattern;
-        private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        private final ByteArrayOutputStream received = new ByteArrayOutputStream();
         private int tries;
         private int triedAt;
 
@@ -110,12 +110,12 @@ public final class TcpProber implements Prober {
         }
 
         @Override
-        public NextProberAction heard(ByteBuffer bytes) {
-            byte[] piece = new byte[Math.min(bytes.remaining(), MAX - heard.size())];
+        public NextProberAction received(ByteBuffer bytes) {
+            byte[] piece = new byte[Math.min(bytes.remaining(), MAX_BUFFERED - received.size())];
             bytes.get(piece);
-            heard.writeBytes(piece);
-            boolean full = heard.size() == MAX;
-            boolean due = full || tries < MAX_TRIES || heard.size() >= 2 * triedAt;
+            received.writeBytes(piece);
+            boolean full = received.size() == MAX_BUFFERED;
+            boolean due = full || tries < MAX_TRIES || received.size() >= 2 * triedAt;
             if (due && found()) {
                 return NextProberAction.PASSED;
             }
@@ -129,8 +129,8 @@ public final class TcpProber implements Prober {
 
         private boolean found() {
             tries++;
-            triedAt = heard.size();
-            return pattern.matcher(heard.toString(StandardCharsets.UTF_8)).find();
+            triedAt = received.size();
+            return pattern.matcher(received.toString(StandardCharsets.UTF_8)).find();
         }
     }
 

@@ -44,7 +44,7 @@ final class EpollSocket implements CheckSocket {
 
     final int descriptor;
     final int serial;
-    private final EpollSocketSelector all;
+    private final EpollSocketSelector selector;
     private final SystemCalls calls;
     private final ByteBuffer memory;
     private final long argument;
@@ -57,9 +57,9 @@ final class EpollSocket implements CheckSocket {
     private boolean queued;
     private boolean closed;
 
-    EpollSocket(EpollSocketSelector all, SystemCalls calls, InetSocketAddress peer, boolean datagrams, int serial)
+    EpollSocket(EpollSocketSelector selector, SystemCalls calls, InetSocketAddress peer, boolean datagrams, int serial)
             throws IOException {
-        this.all = all;
+        this.selector = selector;
         this.calls = calls;
         this.memory = calls.memory();
         this.argument = calls.address() + ARGUMENT;
@@ -174,7 +174,7 @@ final class EpollSocket implements CheckSocket {
             throw new ClosedChannelException();
         }
         if (then == null) {
-            all.watch(descriptor, serial, EPOLLIN | EPOLLOUT);
+            selector.watch(descriptor, serial, EPOLLIN | EPOLLOUT);
         }
         then = next;
         awaited = switch (readiness) {
@@ -203,7 +203,7 @@ final class EpollSocket implements CheckSocket {
     private void enqueueIfReady() {
         if (!queued && (ready & awaited) != 0) {
             queued = true;
-            all.enqueue(this);
+            selector.enqueue(this);
         }
     }
 
@@ -217,7 +217,7 @@ final class EpollSocket implements CheckSocket {
         if (!closed) {
             closed = true;
             awaited = 0;
-            all.forget(this);
+            selector.forget(this);
             calls.call(EpollSocketSelector.SYS_CLOSE, descriptor, 0, 0, 0, 0);
         }
     }

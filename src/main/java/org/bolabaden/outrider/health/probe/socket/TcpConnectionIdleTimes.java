@@ -29,7 +29,7 @@ public record TcpConnectionIdleTimes(
     // TCP delays an acknowledgement for at most half a second. A later one answers a keep-alive probe.
     private static final Duration DELAYED_ACKNOWLEDGEMENT = Duration.ofSeconds(1);
     // Even a busy proxy passes data on within this time.
-    private static final Duration FORWARDING = Duration.ofMillis(500);
+    private static final Duration MAX_PROXY_DELAY = Duration.ofMillis(500);
 
     /**
      * Returns true if an HTTP request seems to be running on the connection.
@@ -56,7 +56,7 @@ public record TcpConnectionIdleTimes(
     private static boolean coincide(Optional<Duration> one, Optional<Duration> other) {
         return one.isPresent()
                 && other.isPresent()
-                && one.get().minus(other.get()).abs().compareTo(FORWARDING) < 0;
+                && one.get().minus(other.get()).abs().compareTo(MAX_PROXY_DELAY) < 0;
     }
 
     private boolean isWaiting(Duration sent, Duration received, boolean http1) {

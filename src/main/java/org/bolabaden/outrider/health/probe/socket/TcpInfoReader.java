@@ -54,14 +54,14 @@ public final class TcpInfoReader {
 
     private final SystemCalls calls;
     private final SystemCallNumbers numbers = SystemCallNumbers.ofThisMachine().orElseThrow();
-    private final BiPredicate<Integer, InetSocketAddress> desired;
+    private final BiPredicate<Integer, InetSocketAddress> filter;
     private final Set<Long> leftOut;
     private final List<TcpConnectionIdleTimes> found = new ArrayList<>();
 
-    private TcpInfoReader(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> desired, Set<Long> leftOut) {
+    private TcpInfoReader(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> filter, Set<Long> leftOut) {
         this.leftOut = leftOut;
         this.calls = calls;
-        this.desired = desired;
+        this.filter = filter;
     }
 
     /**
@@ -80,12 +80,12 @@ public final class TcpInfoReader {
     }
 
     private static List<TcpConnectionIdleTimes> matching(
-            BiPredicate<Integer, InetSocketAddress> desired, Set<Long> leftOut) throws IOException {
+            BiPredicate<Integer, InetSocketAddress> filter, Set<Long> leftOut) throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() ->
                         new IOException("TCP connection statistics are available only on Linux for x86-64 and arm64"));
         try {
-            return new TcpInfoReader(calls, desired, leftOut).read();
+            return new TcpInfoReader(calls, filter, leftOut).read();
         } finally {
             calls.free();
         }
@@ -99,7 +99,9 @@ public final class TcpInfoReader {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
             return to(
                     servers,
-                    descriptors.flatMap(one -> socketInode(one).stream()).collect(Collectors.toSet()));
+                    descriptors
+                            .flatMap(descriptor -> socketInode(descriptor).stream())
+                            .collect(Collectors.toSet()));
         }
     }
 
@@ -176,7 +178,7 @@ public final class TcpInfoReader {
         socket.get(REMOTE_ADDRESS, address);
 
         InetSocketAddress server = new InetSocketAddress(InetAddress.getByAddress(address), port(socket, REMOTE_PORT));
-        if (!desired.test(port(socket, LOCAL_PORT), server)
+        if (!filter.test(port(socket, LOCAL_PORT), server)
                 || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
             return;
         }

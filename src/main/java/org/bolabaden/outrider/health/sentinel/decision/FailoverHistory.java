@@ -34,20 +34,20 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     /** Returns all failovers, the newest last. The first offer after a start replaces no primary and is left out. */
     public List<Failover> all() {
         List<Failover> all = new ArrayList<>(past);
-        current.filter(now -> !firstOffer(now)).ifPresent(all::add);
+        current.filter(failover -> !firstOffer(failover)).ifPresent(all::add);
         return all;
     }
 
-    private static boolean firstOffer(Failover one) {
-        return one.from().isEmpty()
-                && !one.steps().isEmpty()
-                && one.steps().getFirst().kind() == Kind.OFFERED;
+    private static boolean firstOffer(Failover failover) {
+        return failover.from().isEmpty()
+                && !failover.steps().isEmpty()
+                && failover.steps().getFirst().kind() == Kind.OFFERED;
     }
 
     /** Returns true if a failover has begun and no new primary is offered yet. */
     boolean awaits() {
-        return current.filter(now ->
-                        now.at(Kind.OFFERED).isEmpty() && now.at(Kind.ABANDONED).isEmpty())
+        return current.filter(failover -> failover.at(Kind.OFFERED).isEmpty()
+                        && failover.at(Kind.ABANDONED).isEmpty())
                 .isPresent();
     }
 
@@ -90,9 +90,9 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
 
     /** Drops the current failover if the primary came back before a leader was elected or another server offered. */
     private FailoverHistory recovered() {
-        return current.filter(now ->
-                        now.at(Kind.ELECTED).isEmpty() && now.at(Kind.OFFERED).isEmpty())
-                .map(now -> new FailoverHistory(past, Optional.empty()))
+        return current.filter(failover -> failover.at(Kind.ELECTED).isEmpty()
+                        && failover.at(Kind.OFFERED).isEmpty())
+                .map(failover -> new FailoverHistory(past, Optional.empty()))
                 .orElse(this);
     }
 
@@ -107,15 +107,18 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * A leading Sentinel that dies reports no abort.
      */
     FailoverHistory settled(Instant now, String why) {
-        return current.filter(one -> awaits() && quiet(one, now)).isPresent() ? step(Kind.ABANDONED, now, why) : this;
+        return current.filter(failover -> awaits() && quiet(failover, now)).isPresent()
+                ? step(Kind.ABANDONED, now, why)
+                : this;
     }
 
-    private static boolean quiet(Failover one, Instant now) {
-        return one.steps().isEmpty()
-                || one.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
+    private static boolean quiet(Failover failover, Instant now) {
+        return failover.steps().isEmpty()
+                || failover.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
     }
 
-    FailoverHistory ruled(FailoverDecision decision, LastPrimaryDecision before, TrackedService tracked, Instant now) {
+    FailoverHistory decided(
+            FailoverDecision decision, LastPrimaryDecision before, TrackedService tracked, Instant now) {
         return switch (decision) {
             case FailoverDecision.Offer offer ->
                 begun(now, tracked, before, offer.primary())
@@ -123,8 +126,8 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                         .at(offer.epoch())
                         .step(Kind.OFFERED, now, offer.reason());
             case FailoverDecision.Confirm confirm ->
-                current.filter(one -> one.at(Kind.OFFERED).isPresent()
-                                        && one.epoch()
+                current.filter(failover -> failover.at(Kind.OFFERED).isPresent()
+                                        && failover.epoch()
                                                 .filter(confirm.epoch()::equals)
                                                 .isPresent())
                                 .isPresent()
@@ -139,8 +142,8 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * once.
      */
     private FailoverHistory begun(Instant now, TrackedService tracked, LastPrimaryDecision primary, Endpoint to) {
-        boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
-                        && one.to().filter(to::equals).isEmpty())
+        boolean another = current.filter(failover -> failover.at(Kind.OFFERED).isPresent()
+                        && failover.to().filter(to::equals).isEmpty())
                 .isPresent();
         return another ? beginning(tracked, primary) : begun(now, tracked, primary);
     }
@@ -156,13 +159,13 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                         tracked.service(), primary.primary(), Optional.empty(), Optional.empty(), List.of())));
     }
 
-    private static boolean over(Failover one, Instant now) {
+    private static boolean over(Failover failover, Instant now) {
         // A failover is over once it is abandoned, or its new primary has been in use for a while. Choosing the first
         // primary was no real failover, and is over at once.
-        return one.at(Kind.ABANDONED).isPresent()
-                || one.at(Kind.OFFERED)
-                        .filter(offered ->
-                                one.from().isEmpty() || offered.plus(SETTLED).isBefore(now))
+        return failover.at(Kind.ABANDONED).isPresent()
+                || failover.at(Kind.OFFERED)
+                        .filter(offered -> failover.from().isEmpty()
+                                || offered.plus(SETTLED).isBefore(now))
                         .isPresent();
     }
 
@@ -172,15 +175,17 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     }
 
     private FailoverHistory choosing(Endpoint replica) {
-        return changed(now -> new Failover(now.service(), now.from(), Optional.of(replica), now.epoch(), now.steps()));
+        return changed(failover -> new Failover(
+                failover.service(), failover.from(), Optional.of(replica), failover.epoch(), failover.steps()));
     }
 
     private FailoverHistory at(Epoch epoch) {
-        return changed(now -> new Failover(now.service(), now.from(), now.to(), Optional.of(epoch), now.steps()));
+        return changed(failover ->
+                new Failover(failover.service(), failover.from(), failover.to(), Optional.of(epoch), failover.steps()));
     }
 
     private FailoverHistory step(Kind kind, Instant at, String detail) {
-        return changed(now -> now.with(kind, at, detail));
+        return changed(failover -> failover.with(kind, at, detail));
     }
 
     private FailoverHistory changed(UnaryOperator<Failover> change) {

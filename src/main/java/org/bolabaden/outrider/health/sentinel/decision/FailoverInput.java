@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param roles each backend's last response to ROLE
  * @param lastDecision the previous decision
  * @param now the time of the decision
- * @param voices the counted Sentinels that are not in TILT mode
+ * @param voters the counted Sentinels that are not in TILT mode
  */
 record FailoverInput(
         SentinelQuorum quorum,
@@ -30,7 +30,7 @@ record FailoverInput(
         LastRoleReplies roles,
         LastPrimaryDecision lastDecision,
         Instant now,
-        List<Sentinel> voices) {
+        List<Sentinel> voters) {
     // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
     // ignored.
     static final Duration OUTLIER = Duration.ofSeconds(10);
@@ -47,23 +47,23 @@ record FailoverInput(
             LastRoleReplies roles,
             LastPrimaryDecision lastDecision,
             Instant now) {
-        this(quorum, heard, roles, lastDecision, now, voicesAmong(heard, quorum, now));
+        this(quorum, heard, roles, lastDecision, now, votersAmong(heard, quorum, now));
     }
 
     /** This runs dozens of times a second, so it uses no stream. */
-    private static List<Sentinel> voicesAmong(Map<SentinelId, Sentinel> heard, SentinelQuorum quorum, Instant now) {
-        List<Sentinel> voices = new ArrayList<>(heard.size());
+    private static List<Sentinel> votersAmong(Map<SentinelId, Sentinel> heard, SentinelQuorum quorum, Instant now) {
+        List<Sentinel> voters = new ArrayList<>(heard.size());
         heard.forEach((id, sentinel) -> {
             if (quorum.members().contains(id) && !sentinel.tilted(now)) {
-                voices.add(sentinel);
+                voters.add(sentinel);
             }
         });
-        return List.copyOf(voices);
+        return List.copyOf(voters);
     }
 
-    private static int count(List<Sentinel> voices, Predicate<Sentinel> counted) {
+    private static int count(List<Sentinel> voters, Predicate<Sentinel> counted) {
         int count = 0;
-        for (Sentinel sentinel : voices) {
+        for (Sentinel sentinel : voters) {
             count += counted.test(sentinel) ? 1 : 0;
         }
         return count;
@@ -71,7 +71,7 @@ record FailoverInput(
 
     /** Returns true if a majority of the counted Sentinels is connected and not in TILT mode. */
     boolean quorate() {
-        return voices().size() >= quorum.majority();
+        return voters().size() >= quorum.majority();
     }
 
     /**
@@ -79,7 +79,7 @@ record FailoverInput(
      * a failover is not counted: while it reconfigures the replicas, it gives the old address with the new epoch.
      */
     Optional<Named> named() {
-        List<Sentinel> witnesses = new ArrayList<>(voices);
+        List<Sentinel> witnesses = new ArrayList<>(voters);
         witnesses.removeIf(
                 sentinel -> sentinel.reply().flags().contains(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS));
         for (Sentinel witness : witnesses) {
@@ -98,7 +98,7 @@ record FailoverInput(
     /** Returns true if all counted Sentinels are connected and have agreed with the majority for a while. */
     boolean unanimous(Named named) {
         return named.by() == quorum.size()
-                && voices().stream().allMatch(sentinel -> sentinel.since().isBefore(now.minus(OUTLIER)));
+                && voters().stream().allMatch(sentinel -> sentinel.since().isBefore(now.minus(OUTLIER)));
     }
 
     /**
@@ -107,7 +107,7 @@ record FailoverInput(
      */
     Epoch latest() {
         Epoch latest = Epoch.ZERO;
-        for (Sentinel sentinel : voices()) {
+        for (Sentinel sentinel : voters()) {
             if (sentinel.ahead()
                     .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
                     .isEmpty()) {
@@ -119,11 +119,11 @@ record FailoverInput(
 
     /** The failover of the latest epoch that a majority has voted for and that its leader has not given up. */
     Optional<Voted> voted() {
-        if (count(voices, sentinel -> !sentinel.votes().isEmpty()) < quorum.majority()) {
+        if (count(voters, sentinel -> !sentinel.votes().isEmpty()) < quorum.majority()) {
             return Optional.empty();
         }
         Map<Sentinel.Vote, Integer> counts = new HashMap<>();
-        voices().forEach(sentinel -> sentinel.votes().forEach(vote -> counts.merge(vote, 1, Integer::sum)));
+        voters().forEach(sentinel -> sentinel.votes().forEach(vote -> counts.merge(vote, 1, Integer::sum)));
         counts.values().removeIf(count -> count < quorum.majority());
         return counts.entrySet().stream()
                 .flatMap(entry -> led(entry.getKey(), entry.getValue()).stream())
@@ -170,13 +170,13 @@ record FailoverInput(
     }
 
     /** Returns true if any Sentinel shows a sign of a coming failover, so that the servers must be asked more often. */
-    boolean troubled() {
-        return count(voices(), sentinel -> !sentinel.reply().calm()) > 0 || failingOver();
+    boolean suspectsFailover() {
+        return count(voters(), sentinel -> !sentinel.reply().calm()) > 0 || failingOver();
     }
 
     /** Returns true if a majority of the Sentinels reports a coming failover. */
     boolean failing() {
-        return count(voices(), sentinel -> !sentinel.reply().calm()) >= quorum.majority()
+        return count(voters(), sentinel -> !sentinel.reply().calm()) >= quorum.majority()
                 || (failingOver() && !settled());
     }
 
@@ -194,7 +194,7 @@ record FailoverInput(
 
     /** Returns true if a majority of the Sentinels has named the same server at the same epoch for the given time. */
     boolean namedFor(Duration time) {
-        return named().filter(named -> voices().stream()
+        return named().filter(named -> voters().stream()
                                 .filter(sentinel -> sentinel.reply().names(named.address())
                                         && sentinel.reply().epoch().equals(named.epoch())
                                         && sentinel.since().isBefore(now.minus(time)))

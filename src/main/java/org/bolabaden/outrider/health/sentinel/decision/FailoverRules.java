@@ -28,46 +28,45 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotionCheck} has the rule for
  * that.
  */
-record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, Set<Endpoint> listed) {
+record FailoverRules(FailoverInput input, LastPrimaryDecision lastDecision, Set<Endpoint> listed) {
     /**
      * Decides whether to keep, confirm, replace or depose the primary.
      *
      * @param listed the addresses of the service's backends
      */
-    static FailoverDecision decide(FailoverInput situation, Set<Endpoint> listed) {
-        return new FailoverRules(situation, situation.lastDecision(), listed).decide();
+    static FailoverDecision decide(FailoverInput input, Set<Endpoint> listed) {
+        return new FailoverRules(input, input.lastDecision(), listed).decide();
     }
 
     private FailoverDecision decide() {
-        if (!situation.quorate()) {
+        if (!input.quorate()) {
             return new FailoverDecision.Keep("no majority of the sentinels is reachable: "
-                    + situation.voices().size() + " of " + situation.quorum().size());
+                    + input.voters().size() + " of " + input.quorum().size());
         }
         return byVotes()
-                .or(() -> situation.named().map(this::byNames))
+                .or(() -> input.named().map(this::byNames))
                 .orElseGet(() -> new FailoverDecision.Keep("no majority of the sentinels names the same primary"));
     }
 
     private Optional<FailoverDecision> byVotes() {
-        return situation
-                .voted()
+        return input.voted()
                 .filter(voted -> voted.epoch().after(lastDecision.epoch())
-                        && voted.epoch().after(situation.latest()))
+                        && voted.epoch().after(input.latest()))
                 .flatMap(voted -> voted.replica()
-                        .filter(replica -> listed.contains(replica) && situation.saysMaster(replica))
+                        .filter(replica -> listed.contains(replica) && input.saysMaster(replica))
                         .map(replica ->
                                 new FailoverDecision.Offer(replica, voted.epoch(), true, proof(voted, replica))));
     }
 
     private String proof(Voted voted, Endpoint replica) {
         return replica + " says master; " + voted.by() + " of "
-                + situation.quorum().size() + " sentinels voted for " + voted.leader() + ", which chose it, in epoch "
+                + input.quorum().size() + " sentinels voted for " + voted.leader() + ", which chose it, in epoch "
                 + voted.epoch();
     }
 
     private FailoverDecision byNames(Named named) {
-        if (situation.latest().after(named.epoch())) {
-            return new FailoverDecision.Keep("a sentinel names a primary at epoch " + situation.latest()
+        if (input.latest().after(named.epoch())) {
+            return new FailoverDecision.Keep("a sentinel names a primary at epoch " + input.latest()
                     + ", later than the majority's " + named.epoch());
         }
         if (lastDecision.is(named.address())) {
@@ -87,7 +86,7 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
 
     private FailoverDecision byHand(Named named) {
         Optional<String> obstacle = listed.contains(named.address())
-                ? new ManualPromotionCheck(situation, named).obstacle()
+                ? new ManualPromotionCheck(input, named).obstacle()
                 : Optional.of("it is not a backend of the service");
         if (obstacle.isPresent()) {
             return new FailoverDecision.Keep(
@@ -100,7 +99,7 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
     private FailoverDecision confirmed(Named named) {
         // Adopt a lower epoch only if all Sentinels agree on it, as after a reinstall, when they count from 0 again.
         // With the old, higher epoch we would ignore their next failover.
-        if (lastDecision.epoch().after(named.epoch()) && !situation.unanimous(named)) {
+        if (lastDecision.epoch().after(named.epoch()) && !input.unanimous(named)) {
             return new FailoverDecision.Keep("the sentinels name the primary at epoch " + named.epoch()
                     + ", but Outrider has already seen the later epoch " + lastDecision.epoch());
         }
@@ -110,11 +109,11 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
     /** Returns true if the present primary has become a replica of the server that the majority names. */
     private boolean succeeds(Named named) {
         boolean mayStepBack =
-                named.epoch().equals(lastDecision.epoch()) || lastDecision.byVotes() || situation.unanimous(named);
+                named.epoch().equals(lastDecision.epoch()) || lastDecision.byVotes() || input.unanimous(named);
         return mayStepBack
                 && lastDecision
                         .primary()
-                        .filter(present -> situation.saysReplicaOf(present, named.address()))
+                        .filter(present -> input.saysReplicaOf(present, named.address()))
                         .isPresent();
     }
 
@@ -127,7 +126,7 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
                 && named.epoch().equals(lastDecision.epoch())
                 && lastDecision
                         .primary()
-                        .filter(present -> !situation.saysMaster(present))
+                        .filter(present -> !input.saysMaster(present))
                         .isPresent();
     }
 
@@ -136,10 +135,10 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
      */
     private boolean givenUp(Named named) {
         return lastDecision.byVotes()
-                && lastDecision.primary().filter(situation::gone).isPresent()
-                && situation.settled()
-                && !situation.failing()
-                && situation.saysMaster(named.address());
+                && lastDecision.primary().filter(input::gone).isPresent()
+                && input.settled()
+                && !input.failing()
+                && input.saysMaster(named.address());
     }
 
     private FailoverDecision next(Named named, boolean later) {
@@ -147,8 +146,8 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
         if (!listed.contains(named.address())) {
             return new FailoverDecision.Depose(epoch, names(named) + ", which is not a backend of the service");
         }
-        if (situation.saysMaster(named.address())) {
-            if (lastDecision.isNew() && situation.failing()) {
+        if (input.saysMaster(named.address())) {
+            if (lastDecision.isNew() && input.failing()) {
                 return new FailoverDecision.Keep("a failover is under way");
             }
             return new FailoverDecision.Offer(
@@ -158,7 +157,7 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
                     named.address() + " says master; " + names(named));
         }
         String silent = names(named)
-                + (situation.hasRole(named.address())
+                + (input.hasRole(named.address())
                         ? ", which does not have the role master"
                         : ", which does not answer this node's ROLE command; if it runs, look at its bind,"
                                 + " protected-mode and password");
@@ -168,7 +167,7 @@ record FailoverRules(FailoverInput situation, LastPrimaryDecision lastDecision, 
     }
 
     private String names(Named named) {
-        return named.by() + " of " + situation.quorum().size() + " sentinels name " + named.address() + " at epoch "
+        return named.by() + " of " + input.quorum().size() + " sentinels name " + named.address() + " at epoch "
                 + named.epoch();
     }
 }

@@ -21,9 +21,9 @@ record LastQuorumContact(Map<SentinelId, Instant> responses, Instant last) {
         return new LastQuorumContact(Map.of(), now);
     }
 
-    LastQuorumContact after(SentinelObservation.Viewed response, SentinelQuorum quorum) {
+    LastQuorumContact after(SentinelObservation.Viewed viewed, SentinelQuorum quorum) {
         Map<SentinelId, Instant> next = new HashMap<>(responses);
-        next.put(response.sentinel(), response.at());
+        next.put(viewed.sentinel(), viewed.at());
         next.keySet().retainAll(quorum.members());
         Instant enough = next.values().stream()
                 .sorted(Comparator.reverseOrder())

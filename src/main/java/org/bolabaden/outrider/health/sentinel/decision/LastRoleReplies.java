@@ -17,23 +17,24 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param listening when the last break ended
  * @param at when the last observation arrived
  */
-public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening, Instant at) {
+public record LastRoleReplies(Map<Endpoint, RoleReply> replies, Instant listening, Instant at) {
     // Several threads take the observations' times, so a step back this small does not mean that the clock was set.
     private static final Duration OUT_OF_ORDER = Duration.ofMillis(10);
-    // A longer gap between observations is taken for a clock jump or a pause of this process, since an observation normally
+    // A longer gap between observations is taken for a clock jump or a pause of this process, since an observation
+    // normally
     // arrives at least every second.
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     // A response is fresh for this long, since each backend is asked at least once a second.
     private static final Duration FRESH = Duration.ofMillis(1_500);
 
     public LastRoleReplies {
-        responses = Map.copyOf(responses);
+        replies = Map.copyOf(replies);
     }
 
     /** A Redis server's response to {@code ROLE}, and when that command was sent. */
-    record Answer(RedisRole role, Instant asked) {
-        private Answer shifted(Duration step) {
-            return new Answer(role, asked.plus(step));
+    record RoleReply(RedisRole role, Instant asked) {
+        private RoleReply shifted(Duration step) {
+            return new RoleReply(role, asked.plus(step));
         }
     }
 
@@ -42,8 +43,8 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
     }
 
     /**
-     * Returns by how much all known times must be shifted for this observation so that their ages stay the same. A shift is
-     * needed when the clock was set, or when no observation arrived for a long time.
+     * Returns by how much all known times must be shifted for this observation so that their ages stay the same. A
+     * shift is needed when the clock was set, or when no observation arrived for a long time.
      *
      * @return zero if the observation's time is plausible
      */
@@ -57,12 +58,12 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
         LastRoleReplies inTime = shifted(step(observation));
         return observation instanceof SentinelObservation.Answered answered
                 ? inTime.added(answered)
-                : new LastRoleReplies(inTime.responses, inTime.listening, observation.at());
+                : new LastRoleReplies(inTime.replies, inTime.listening, observation.at());
     }
 
     /**
-     * Adjusts the ROLE responses to a jump in time. A tiny step back only shifts their times. After any other jump their
-     * age is unknown, so all are dropped.
+     * Adjusts the ROLE responses to a jump in time. A tiny step back only shifts their times. After any other jump
+     * their age is unknown, so all are dropped.
      */
     private LastRoleReplies shifted(Duration step) {
         if (step.isZero()) {
@@ -72,8 +73,8 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
         if (!step.isNegative() || step.negated().compareTo(OUT_OF_ORDER) >= 0) {
             return none(now);
         }
-        Map<Endpoint, Answer> moved = new HashMap<>(responses);
-        moved.replaceAll((backend, response) -> response.shifted(step));
+        Map<Endpoint, RoleReply> moved = new HashMap<>(replies);
+        moved.replaceAll((backend, reply) -> reply.shifted(step));
         return new LastRoleReplies(moved, listening.plus(step), now);
     }
 
@@ -81,35 +82,35 @@ public record LastRoleReplies(Map<Endpoint, Answer> responses, Instant listening
      * Adds a response unless it is outdated. After a reconnect, a slow response must not replace a later one; and a
      * response to a request from before the clock was set back has an unknown age.
      */
-    private LastRoleReplies added(SentinelObservation.Answered news) {
-        boolean late = news.asked().isAfter(news.at())
-                || Optional.ofNullable(responses.get(news.redis()))
-                        .filter(known -> news.asked().isBefore(known.asked()))
+    private LastRoleReplies added(SentinelObservation.Answered answered) {
+        boolean late = answered.asked().isAfter(answered.at())
+                || Optional.ofNullable(replies.get(answered.redis()))
+                        .filter(known -> answered.asked().isBefore(known.asked()))
                         .isPresent();
         if (late) {
-            return new LastRoleReplies(responses, listening, news.at());
+            return new LastRoleReplies(replies, listening, answered.at());
         }
-        Map<Endpoint, Answer> next = new HashMap<>(responses);
-        next.put(news.redis(), new Answer(news.role(), news.asked()));
-        return new LastRoleReplies(next, listening, news.at());
+        Map<Endpoint, RoleReply> next = new HashMap<>(replies);
+        next.put(answered.redis(), new RoleReply(answered.role(), answered.asked()));
+        return new LastRoleReplies(next, listening, answered.at());
     }
 
     /** Returns the backend's last response to ROLE, however old it is. */
     public Optional<RedisRole> last(Endpoint backend) {
-        return Optional.ofNullable(responses.get(backend)).map(Answer::role);
+        return Optional.ofNullable(replies.get(backend)).map(RoleReply::role);
     }
 
     /** Returns the backend's last response to ROLE; empty if there is none from the last 1.5 s. */
     Optional<RedisRole> fresh(Endpoint backend) {
-        return Optional.ofNullable(responses.get(backend))
-                .filter(response -> !response.asked().isBefore(at.minus(FRESH)))
-                .map(Answer::role);
+        return Optional.ofNullable(replies.get(backend))
+                .filter(reply -> !reply.asked().isBefore(at.minus(FRESH)))
+                .map(RoleReply::role);
     }
 
     /** Returns true if the backend has been asked for the given time without answering. */
     boolean silent(Endpoint backend, Duration time) {
-        Instant last = Optional.ofNullable(responses.get(backend))
-                .map(Answer::asked)
+        Instant last = Optional.ofNullable(replies.get(backend))
+                .map(RoleReply::asked)
                 .filter(asked -> asked.isAfter(listening))
                 .orElse(listening);
         return !last.plus(time).isAfter(at);

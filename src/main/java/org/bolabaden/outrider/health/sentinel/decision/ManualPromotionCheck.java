@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * one must be gone or a replica. A stale one is followed only when the present one replicates from it, because the
  * newer data is lost by then.
  */
-record ManualPromotionCheck(FailoverInput situation, Named named) {
+record ManualPromotionCheck(FailoverInput input, Named named) {
     // How long all Sentinels must name a manually promoted server before it is accepted. They exchange their
     // configuration every 2 s, so by then one with a later configuration has corrected the others.
     private static final Duration AGREED = Duration.ofSeconds(2);
@@ -23,13 +23,12 @@ record ManualPromotionCheck(FailoverInput situation, Named named) {
     /** Returns why the server that the Sentinels name cannot become the primary, or empty if it can. */
     Optional<String> obstacle() {
         Endpoint candidate = named.address();
-        Optional<Endpoint> present = situation.lastDecision().primary();
-        if (!situation.saysMaster(candidate)) {
+        Optional<Endpoint> present = input.lastDecision().primary();
+        if (!input.saysMaster(candidate)) {
             return Optional.of("it does not have the role master");
         }
-        if (situation.lastDecision().stale().containsKey(candidate)
-                && present.filter(old -> situation.saysReplicaOf(old, candidate))
-                        .isEmpty()) {
+        if (input.lastDecision().stale().containsKey(candidate)
+                && present.filter(old -> input.saysReplicaOf(old, candidate)).isEmpty()) {
             return Optional.of("it was replaced as the primary and lacks what was written since");
         }
         if (present.isPresent() && !hasGivenWay(present.get())) {
@@ -39,13 +38,13 @@ record ManualPromotionCheck(FailoverInput situation, Named named) {
     }
 
     private boolean hasGivenWay(Endpoint present) {
-        return situation.roles().silent(present, RolePrimaryState.SILENT)
-                || situation.roles().fresh(present).orElse(null) instanceof RedisRole.Replica;
+        return input.roles().silent(present, RolePrimaryState.SILENT)
+                || input.roles().fresh(present).orElse(null) instanceof RedisRole.Replica;
     }
 
     /** Returns true if the Sentinels have agreed for long enough. The wait is longer while one names another server. */
     private boolean agreed() {
-        boolean all = named.by() == situation.voices().size();
-        return !situation.failing() && situation.namedFor(all ? AGREED : FailoverInput.OUTLIER);
+        boolean all = named.by() == input.voters().size();
+        return !input.failing() && input.namedFor(all ? AGREED : FailoverInput.OUTLIER);
     }
 }

@@ -16,13 +16,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * acknowledges, the writes are safe.
  *
  * <p>Sentinels with {@code down-after-milliseconds 2000} promote a replica 2.3 s after a cut at the earliest. When an
- * acknowledgement is overdue, the Sentinels are asked at once and have {@link #RESPONSE} to answer. That ends at most
- * 1.4 s after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the rest must
- * not look like a cut, so both signs then have to last {@link #PATIENT}.
+ * acknowledgement is overdue, the Sentinels are asked at once and have {@link #RESPONSE_TIMEOUT} to answer. That ends
+ * at most 1.4 s after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the
+ * rest must not look like a cut, so both signs then have to last {@link #LONG_TIMEOUT}.
  *
  * <p>So they have during a failover and just after it. The requests are then at their fast pace already, so an overdue
- * acknowledgement causes no new one, and the next may come later than {@link #RESPONSE}. Besides, the replicas are
- * synchronising, and the Sentinels are writing their files.
+ * acknowledgement causes no new one, and the next may come later than {@link #RESPONSE_TIMEOUT}. Besides, the replicas
+ * are synchronising, and the Sentinels are writing their files.
  *
  * @param healthy whether the Sentinels answered when a replica last acknowledged, and have been calm since
  * @param cut empty: the primary is not cut off
@@ -30,10 +30,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean healthy, Optional<Cut> cut) {
     // The time that the Sentinels have to answer; longer than a round trip within a continent. With 300 ms, a cut still
     // lost at least half as many writes as without Outrider.
-    private static final Duration RESPONSE = Duration.ofMillis(150);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(150);
     // How long Sentinels and replicas must both be silent before this node counts as cut off, if one of the two had
     // failed earlier. It allows for the 1.2 s that can pass between two queries to a Sentinel.
-    private static final Duration PATIENT = Duration.ofMillis(1_700);
+    private static final Duration LONG_TIMEOUT = Duration.ofMillis(1_700);
     private static final Duration URGENT = Duration.ofSeconds(1);
 
     /**
@@ -65,7 +65,7 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
         if (ownHosts.isEmpty() || ownHosts.contains(primary)) {
             return true;
         }
-        List<Sentinel> voices = input.voices();
+        List<Sentinel> voices = input.voters();
         boolean here = false;
         boolean there = false;
         for (Sentinel sentinel : voices) {
@@ -76,8 +76,8 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
         return !here || !there || voices.size() < all.size() || all.size() - 2 >= all.majority();
     }
 
-    /** Gives both signs {@link #PATIENT}, until a replica acknowledges again. */
-    PartitionState patient() {
+    /** Gives both signs {@link #LONG_TIMEOUT}, until a replica acknowledges again. */
+    PartitionState withLongTimeout() {
         return new PartitionState(acks, sentinels, false, cut);
     }
 
@@ -87,20 +87,20 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
     }
 
     PartitionState after(SentinelObservation observation, FailoverInput input) {
-        if (observation instanceof SentinelObservation.Viewed response) {
-            return new PartitionState(acks, sentinels.after(response, input.quorum()), healthy, cut);
+        if (observation instanceof SentinelObservation.Viewed viewed) {
+            return new PartitionState(acks, sentinels.after(viewed, input.quorum()), healthy, cut);
         }
-        return observation instanceof SentinelObservation.Answered answer
-                        && input.lastDecision().is(answer.redis())
-                        && answer.role() instanceof RedisRole.Master master
-                        && !answer.asked().isAfter(answer.at())
-                ? master.offsets().map(seen -> after(seen, answer.asked())).orElse(this)
+        return observation instanceof SentinelObservation.Answered answered
+                        && input.lastDecision().is(answered.redis())
+                        && answered.role() instanceof RedisRole.Master master
+                        && !answered.asked().isAfter(answered.at())
+                ? master.offsets().map(seen -> after(seen, answered.asked())).orElse(this)
                 : this;
     }
 
     private PartitionState after(RedisRole.Offsets offsets, Instant asked) {
         ReplicaAcks next = acks.after(offsets, asked);
-        boolean silent = !asked.isBefore(sentinels.last().plus(PATIENT));
+        boolean silent = !asked.isBefore(sentinels.last().plus(LONG_TIMEOUT));
         boolean stillHealthy = next.acknowledged() > acks.acknowledged() ? !silent : healthy;
         if (cut.isPresent()) {
             // The cut ends only when a replica has acknowledged all writes up to the time it was noticed. An older
@@ -110,12 +110,12 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
             return new PartitionState(next, sentinels, false, over ? Optional.empty() : Optional.of(present));
         }
         boolean together = stillHealthy
-                && next.overdueFor(RESPONSE)
+                && next.overdueFor(RESPONSE_TIMEOUT)
                 && next.overdueSince().filter(sentinels.last()::isBefore).isPresent();
         boolean lasting = silent
-                && next.overdueFor(RESPONSE)
+                && next.overdueFor(RESPONSE_TIMEOUT)
                 && next.waitingSince()
-                        .filter(since -> !asked.isBefore(since.plus(PATIENT)))
+                        .filter(since -> !asked.isBefore(since.plus(LONG_TIMEOUT)))
                         .isPresent();
         return new PartitionState(
                 next,

@@ -30,7 +30,7 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
     /** Returns the saved primary of a service, or empty if it had none or none is known. */
     public Optional<Endpoint> primary(ServiceName service) {
         return Optional.ofNullable(services.get(service))
-                .flatMap(one -> one.lastDecision().primary());
+                .flatMap(saved -> saved.lastDecision().primary());
     }
 
     /** Returns true if both states hold the same decisions; their histories of failovers may differ. */
@@ -40,7 +40,7 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
 
     private Map<ServiceName, LastPrimaryDecision> decisions() {
         Map<ServiceName, LastPrimaryDecision> all = new HashMap<>();
-        services.forEach((name, one) -> all.put(name, one.lastDecision()));
+        services.forEach((name, saved) -> all.put(name, saved.lastDecision()));
         return all;
     }
 

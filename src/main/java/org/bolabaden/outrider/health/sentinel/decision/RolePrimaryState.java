@@ -107,7 +107,7 @@ public record RolePrimaryState(
                 LastPrimaryDecision.offering(next, Epoch.ZERO, roles.at(), false, proof),
                 roles,
                 serving,
-                history.ruled(decision, lastDecision, tracked, roles.at()));
+                history.decided(decision, lastDecision, tracked, roles.at()));
     }
 
     @Override

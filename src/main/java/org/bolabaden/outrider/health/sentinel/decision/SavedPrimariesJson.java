@@ -26,14 +26,14 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService> services) implements JsonRecord {
     static SavedPrimariesJson of(Map<ServiceName, SavedPrimary> primaries) {
         Map<String, OfService> services = new LinkedHashMap<>();
-        new TreeMap<>(primaries).forEach((name, one) -> services.put(name.value(), OfService.of(one)));
+        new TreeMap<>(primaries).forEach((name, saved) -> services.put(name.value(), OfService.of(saved)));
         return new SavedPrimariesJson(services);
     }
 
     Map<ServiceName, SavedPrimary> toPrimaries() {
         return services.entrySet().stream()
-                .map(one -> one.getValue().toPrimary(new ServiceName(one.getKey())))
-                .collect(Collectors.toMap(SavedPrimary::service, one -> one));
+                .map(entry -> entry.getValue().toPrimary(new ServiceName(entry.getKey())))
+                .collect(Collectors.toMap(SavedPrimary::service, saved -> saved));
     }
 
     record OfService(
@@ -56,10 +56,10 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
                     current.proof(),
                     new TreeMap<>(current.stale())
                             .entrySet().stream()
-                                    .map(one -> new Stale(
-                                            one.getValue().value(),
-                                            one.getKey().host(),
-                                            one.getKey().port()))
+                                    .map(entry -> new Stale(
+                                            entry.getValue().value(),
+                                            entry.getKey().host(),
+                                            entry.getKey().port()))
                                     .toList(),
                     saved.failovers().stream().map(PastFailover::of).toList());
         }

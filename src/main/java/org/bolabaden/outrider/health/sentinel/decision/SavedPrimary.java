@@ -31,12 +31,12 @@ public record SavedPrimary(
         return "sentinel " + master;
     }
 
-    public FailoverHistory timeline() {
+    public FailoverHistory history() {
         return new FailoverHistory(failovers, Optional.empty());
     }
 
-    static String source(PrimaryState detector) {
-        return switch (detector) {
+    static String source(PrimaryState primaryState) {
+        return switch (primaryState) {
             case SentinelPrimaryState state -> bySentinels(state.tracked().master());
             case RolePrimaryState _ -> BY_ROLE;
             case StaticPrimaryState _ -> "by hand";

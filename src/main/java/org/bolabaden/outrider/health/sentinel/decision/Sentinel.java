@@ -98,7 +98,7 @@ public record Sentinel(
                 ahead,
                 clock,
                 votes,
-                attempt.map(now -> same ? now : now.after(seen.reply())),
+                attempt.map(current -> same ? current : current.after(seen.reply())),
                 tilt);
     }
 
@@ -148,10 +148,10 @@ public record Sentinel(
             case SentinelEvent.TryFailover begun ->
                 with(clock, votes, Optional.of(new Attempt(clock, Optional.empty(), false)), tilt);
             case SentinelEvent.SelectedReplica chosen ->
-                with(clock, votes, attempt.map(now -> now.choosing(chosen.replica())), tilt);
+                with(clock, votes, attempt.map(current -> current.choosing(chosen.replica())), tilt);
             case SentinelEvent.FailoverAborted given -> with(clock, votes, attempt.map(Attempt::over), tilt);
             case SentinelEvent.SwitchMaster switched ->
-                with(clock, votes, attempt.map(now -> now.switching(switched.to())), tilt);
+                with(clock, votes, attempt.map(current -> current.switching(switched.to())), tilt);
             case SentinelEvent.SubjectivelyDown _, SentinelEvent.ObjectivelyDown _, SentinelEvent.ElectedLeader _ ->
                 this;
             case SentinelEvent.Other _ -> this;

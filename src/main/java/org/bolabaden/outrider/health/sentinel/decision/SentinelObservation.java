@@ -9,9 +9,9 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * An observation for the tracker of a master; decisions depend on nothing else. The observations of one connection keep their
- * order, and end with {@link Lost} if the connection is lost. Any server can claim any Sentinel's id, so each observation
- * also carries the address that it came from.
+ * An observation for the tracker of a master; decisions depend on nothing else. The observations of one connection keep
+ * their order, and end with {@link Lost} if the connection is lost. Any server can claim any Sentinel's id, so each
+ * observation also carries the address that it came from.
  */
 public sealed interface SentinelObservation {
     /** Returns when the observation arrived. */

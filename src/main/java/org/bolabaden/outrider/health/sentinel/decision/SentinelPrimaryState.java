@@ -10,16 +10,16 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Tracks the primary of one service through its Sentinels. It takes one observation after the other in {@link #next}, and
- * always knows which backend to offer. Immutable and pure.
+ * Tracks the primary of one service through its Sentinels. It takes one observation after the other in {@link #next},
+ * and always knows which backend to offer. Immutable and pure.
  *
  * @param tracked the service and its master's name
  * @param lastDecision the latest decision, which is saved to disk after it has come into force
  * @param reports what the Sentinels and servers have reported
- * @param ruling the outcome of the last decision
+ * @param decision the outcome of the last decision
  * @param majorityAt when a majority of the Sentinels was last heard
  * @param isolated true if no majority has been heard for longer than the isolation time
- * @param cutOff tells whether this node is cut off together with the primary
+ * @param partition tells whether this node is cut off together with the primary
  * @param serving the backends that HAProxy had ready when it first answered
  * @param history the history of failovers
  */
@@ -27,10 +27,10 @@ public record SentinelPrimaryState(
         TrackedService tracked,
         LastPrimaryDecision lastDecision,
         SentinelReports reports,
-        FailoverDecision ruling,
+        FailoverDecision decision,
         Instant majorityAt,
         boolean isolated,
-        PartitionState cutOff,
+        PartitionState partition,
         Set<BackendId> serving,
         FailoverHistory history)
         implements PrimaryState {
@@ -60,7 +60,7 @@ public record SentinelPrimaryState(
     @Override
     public SentinelPrimaryState adopting(Set<BackendId> ready) {
         return new SentinelPrimaryState(
-                tracked, lastDecision, reports, ruling, majorityAt, isolated, cutOff, ready, history);
+                tracked, lastDecision, reports, decision, majorityAt, isolated, partition, ready, history);
     }
 
     /**
@@ -72,7 +72,15 @@ public record SentinelPrimaryState(
             return begin(other, LastPrimaryDecision.NONE, history, reports.at()).adopting(ready());
         }
         return new SentinelPrimaryState(
-                other, lastDecision, reports.counted(other), ruling, majorityAt, isolated, cutOff, serving, history);
+                other,
+                lastDecision,
+                reports.counted(other),
+                decision,
+                majorityAt,
+                isolated,
+                partition,
+                serving,
+                history);
     }
 
     @Override
@@ -81,7 +89,7 @@ public record SentinelPrimaryState(
                 tracked,
                 LastPrimaryDecision.NONE,
                 reports,
-                ruling,
+                decision,
                 majorityAt,
                 false,
                 PartitionState.begin(reports.at()),
@@ -95,26 +103,26 @@ public record SentinelPrimaryState(
 
     /** Returns true if the majority of the Sentinels names a healthy server that is not offered. */
     public boolean refusesTheNamed() {
-        FailoverInput now = input(reports);
-        return now.named()
-                .filter(named -> !lastDecision.is(named.address()) && now.saysMaster(named.address()))
+        FailoverInput input = input(reports);
+        return input.named()
+                .filter(named -> !lastDecision.is(named.address()) && input.saysMaster(named.address()))
                 .isPresent();
     }
 
     @Override
     public Primary primary() {
         if (lastDecision.isNew()) {
-            return new Primary.Unknown(serving, ruling.reason());
+            return new Primary.Unknown(serving, decision.reason());
         }
         if (isolated) {
-            return new Primary.Withheld(majorityAt, "isolated since " + majorityAt + ": " + ruling.reason());
+            return new Primary.Withheld(majorityAt, "isolated since " + majorityAt + ": " + decision.reason());
         }
         if (lastDecision.primary().isEmpty()) {
             return new Primary.Withheld(lastDecision.since(), lastDecision.proof());
         }
-        if (cutOff.cut().isPresent()) {
+        if (partition.cut().isPresent()) {
             return new Primary.Withheld(
-                    cutOff.cut().get().since(),
+                    partition.cut().get().since(),
                     "this node seems isolated together with the primary "
                             + lastDecision.primary().get()
                             + ": no replica acknowledges its writes, and no majority of the sentinels answers");
@@ -130,17 +138,17 @@ public record SentinelPrimaryState(
 
     @Override
     public boolean urgent() {
-        return cutOff.urgent(reports.at()) || expectsChange(input(reports));
+        return partition.urgent(reports.at()) || expectsChange(input(reports));
     }
 
-    private boolean expectsChange(FailoverInput now) {
+    private boolean expectsChange(FailoverInput input) {
         // Asking the servers more often is useless while no majority of the Sentinels is heard, since no new primary
         // can be confirmed then.
-        return now.quorate()
-                && (now.troubled()
+        return input.quorate()
+                && (input.suspectsFailover()
                         || lastDecision.primary().isEmpty()
                         || isolated
-                        || now.named()
+                        || input.named()
                                 .filter(named -> !lastDecision.is(named.address()))
                                 .isPresent()
                         || history.awaits());
@@ -157,7 +165,7 @@ public record SentinelPrimaryState(
     }
 
     /** Returns the Sentinels that count towards the majority. */
-    public SentinelQuorum roster() {
+    public SentinelQuorum quorum() {
         return reports.quorum();
     }
 
@@ -184,11 +192,11 @@ public record SentinelPrimaryState(
                 input,
                 compared,
                 next,
-                watched(observation, input, next),
+                nextPartition(observation, input, next),
                 history.after(observation, tracked, lastDecision));
     }
 
-    private PartitionState watched(SentinelObservation observation, FailoverInput input, FailoverDecision next) {
+    private PartitionState nextPartition(SentinelObservation observation, FailoverInput input, FailoverDecision next) {
         Instant now = input.now();
         // Reset the detection of network cuts for a new primary. Keep it off for a service with one backend, which has
         // no replica that could be promoted during a cut.
@@ -196,20 +204,23 @@ public record SentinelPrimaryState(
             return PartitionState.begin(now);
         }
         boolean resumed = input.roles().listening().equals(now);
-        PartitionState before = resumed ? cutOff.resumed(now) : cutOff;
-        PartitionState watch = (expectsChange(input) ? before.patient() : before).after(observation, input);
-        if (watch.cut().isEmpty() && !PartitionState.isPossible(input, tracked.ownHosts())) {
-            return watch.withoutAcks();
+        PartitionState before = resumed ? partition.resumed(now) : partition;
+        PartitionState nextPartition =
+                (expectsChange(input) ? before.withLongTimeout() : before).after(observation, input);
+        if (nextPartition.cut().isEmpty() && !PartitionState.isPossible(input, tracked.ownHosts())) {
+            return nextPartition.withoutAcks();
         }
-        return watch.cut().isPresent() && proven(input, next) && !input.failing() ? watch.upheld() : watch;
+        return nextPartition.cut().isPresent() && proven(input, next) && !input.failing()
+                ? nextPartition.upheld()
+                : nextPartition;
     }
 
     private SentinelPrimaryState decided(
             FailoverInput input,
             SentinelReports updated,
             FailoverDecision next,
-            PartitionState watch,
-            FailoverHistory steps) {
+            PartitionState nextPartition,
+            FailoverHistory nextHistory) {
         Instant now = updated.at();
         boolean majority = input.quorate();
         Instant last = majority || majorityAt.isAfter(now) ? now : majorityAt;
@@ -226,15 +237,16 @@ public record SentinelPrimaryState(
                 next,
                 last,
                 out || (isolated && !back),
-                watch,
+                nextPartition,
                 serving,
-                withAbandoned(input, next, steps).ruled(next, lastDecision, tracked, now));
+                withAbandoned(input, next, nextHistory).decided(next, lastDecision, tracked, now));
     }
 
-    private static FailoverHistory withAbandoned(FailoverInput input, FailoverDecision next, FailoverHistory steps) {
+    private static FailoverHistory withAbandoned(
+            FailoverInput input, FailoverDecision next, FailoverHistory nextHistory) {
         return next instanceof FailoverDecision.Confirm confirm && !input.failing()
-                ? steps.settled(input.now(), confirm.reason())
-                : steps;
+                ? nextHistory.settled(input.now(), confirm.reason())
+                : nextHistory;
     }
 
     /** Returns true if a withheld primary may be offered again, which takes the same proof as a new primary. */

@@ -58,18 +58,18 @@ public record SentinelReports(
     }
 
     /** Shifts all times when the clock was set, so that each report keeps its age and none lies in the future. */
-    private SentinelReports shifted(Duration step, LastRoleReplies news) {
+    private SentinelReports shifted(Duration step, LastRoleReplies nextRoles) {
         if (step.isZero()) {
-            return new SentinelReports(sentinels, places, news, quorum);
+            return new SentinelReports(sentinels, places, nextRoles, quorum);
         }
         Map<SentinelId, Sentinel> shifted = new HashMap<>(sentinels);
         shifted.replaceAll((id, sentinel) -> sentinel.shifted(step));
-        return new SentinelReports(shifted, places, news, quorum);
+        return new SentinelReports(shifted, places, nextRoles, quorum);
     }
 
-    private SentinelReports with(SentinelId id, Optional<Sentinel> news) {
+    private SentinelReports with(SentinelId id, Optional<Sentinel> updated) {
         Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
-        news.ifPresentOrElse(sentinel -> next.put(id, sentinel), () -> next.remove(id));
+        updated.ifPresentOrElse(sentinel -> next.put(id, sentinel), () -> next.remove(id));
         return new SentinelReports(next, places, roles, quorum);
     }
 
@@ -128,8 +128,8 @@ public record SentinelReports(
     /** Returns a copy that records since when each Sentinel's epoch has been ahead of the majority's. */
     SentinelReports compared(Epoch agreed) {
         if (sentinels.values().stream()
-                .allMatch(
-                        one -> one.reply().epoch().after(agreed) == one.ahead().isPresent())) {
+                .allMatch(sentinel -> sentinel.reply().epoch().after(agreed)
+                        == sentinel.ahead().isPresent())) {
             return this;
         }
         Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);

@@ -52,7 +52,7 @@ public final class ReplyParser {
         Optional<Endpoint> named = leads && address.size() == 2
                 ? SentinelEventParser.endpoint(address.getFirst(), address.getLast())
                 : Optional.empty();
-        return named.or(() -> place(fields))
+        return named.or(() -> address(fields))
                 .flatMap(where -> SentinelEventParser.epoch(fields.getOrDefault("config-epoch", ""))
                         .map(epoch -> new SentinelMasterReply(where, epoch, flags(fields.getOrDefault("flags", "")))));
     }
@@ -79,7 +79,7 @@ public final class ReplyParser {
         for (Map<String, String> fields : sentinels) {
             String id = fields.getOrDefault("runid", "");
             if (others.size() < MAX_SENTINELS && SentinelId.isValid(id)) {
-                place(fields).ifPresent(address -> others.put(new SentinelId(id), address));
+                address(fields).ifPresent(address -> others.put(new SentinelId(id), address));
             }
         }
         return others;
@@ -91,7 +91,7 @@ public final class ReplyParser {
         return isNumber(value) ? Long.parseLong(value) : 0;
     }
 
-    static Optional<Endpoint> place(Map<String, String> fields) {
+    static Optional<Endpoint> address(Map<String, String> fields) {
         return SentinelEventParser.endpoint(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
     }
 
@@ -119,12 +119,12 @@ public final class ReplyParser {
      * Parses the response to {@code ROLE} with its offsets. A primary lists its own offset, and the host, port and
      * offset of each replica.
      */
-    public static Optional<RedisRole> role(Reply response) {
-        List<String> words = response.words();
+    public static Optional<RedisRole> role(Reply reply) {
+        List<String> words = reply.words();
         Optional<RedisRole> role = role(words);
         boolean hasOffset = role.orElse(null) instanceof RedisRole.Master && words.size() > 1 && isNumber(words.get(1));
         if (!hasOffset
-                || !(response instanceof Reply.Several parts
+                || !(reply instanceof Reply.Several parts
                         && parts.values().getLast() instanceof Reply.Several replicas)) {
             return role;
         }
@@ -139,8 +139,8 @@ public final class ReplyParser {
     }
 
     /** Returns how many replicas a response to {@code ROLE} lists. */
-    public static int replicas(Reply response) {
-        return response instanceof Reply.Several(List<Reply> parts)
+    public static int replicas(Reply reply) {
+        return reply instanceof Reply.Several(List<Reply> parts)
                         && !parts.isEmpty()
                         && parts.getLast() instanceof Reply.Several(List<Reply> replicas)
                 ? replicas.size()

@@ -11,13 +11,13 @@ public final class SentinelEventParser {
     private static final int OWN_HOST = 2;
     private static final int OWN_PORT = 3;
     private static final int MASTER_OF_REPLICA = 5;
-    private static final int MAX = 1_000;
+    private static final int MAX_PAYLOAD = 1_000;
 
     private SentinelEventParser() {}
 
     /** Returns the event, or empty if the message concerns no master or has an unknown form. */
     public static Optional<SentinelEvent> parse(String channel, String payload) {
-        if (payload.length() > MAX) {
+        if (payload.length() > MAX_PAYLOAD) {
             return Optional.empty();
         }
         String[] words = payload.trim().split(" +");

@@ -37,7 +37,7 @@ public record SentinelReplicaReply(Endpoint address, Optional<Flaw> flaw) {
      * @param master the fields of {@code SENTINEL MASTER}
      */
     public static Optional<SentinelReplicaReply> parse(Map<String, String> fields, Map<String, String> master) {
-        return ReplyParser.place(fields).map(address -> new SentinelReplicaReply(address, flawOf(fields, master)));
+        return ReplyParser.address(fields).map(address -> new SentinelReplicaReply(address, flawOf(fields, master)));
     }
 
     private static Optional<Flaw> flawOf(Map<String, String> fields, Map<String, String> master) {
@@ -56,8 +56,8 @@ public record SentinelReplicaReply(Endpoint address, Optional<Flaw> flaw) {
         return uninformed ? Optional.of(Flaw.NO_INFO) : Optional.empty();
     }
 
-    public boolean has(Flaw desired) {
-        return flaw.equals(Optional.of(desired));
+    public boolean has(Flaw expected) {
+        return flaw.equals(Optional.of(expected));
     }
 
     /** Says in a clause whether the replica can be promoted. */

@@ -25,21 +25,21 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param primary the offered primary, or before the first offer the one that all Sentinels name; empty if it does not
  *     answer as a primary
  * @param sentinels the configured and the discovered Sentinels, sorted by address
- * @param said what each connected Sentinel has said about the master
+ * @param bySentinel what each connected Sentinel has said about the master
  * @param servers the listed Redis servers, sorted by address
  * @param roles the last role of each server that answers
  * @param unpromotable the replicas whose {@code replica-priority} is 0
- * @param facts what the primary has said of itself
+ * @param primaryInfo what the primary has said of itself
  */
 public record FailoverReadiness(
         TrackedService tracked,
         Optional<Endpoint> primary,
         List<RedisConnectionStatus> sentinels,
-        Map<Endpoint, SentinelFailoverReadiness> said,
+        Map<Endpoint, SentinelFailoverReadiness> bySentinel,
         List<RedisConnectionStatus> servers,
         Map<Endpoint, RedisRole> roles,
         Set<Endpoint> unpromotable,
-        PrimaryInfo facts) {
+        PrimaryInfo primaryInfo) {
 
     public static FailoverReadiness of(SentinelPrimaryState state, SentinelConnector connector) {
         ServiceName service = state.tracked().service();
@@ -56,17 +56,17 @@ public record FailoverReadiness(
                 state.tracked(),
                 primary,
                 concerning(service, connector.sentinels()),
-                connector.sentinelFacts(service),
+                connector.sentinelReadiness(service),
                 servers,
                 roles,
                 connector.unpromotable(),
-                primary.map(connector.facts()::get).orElse(PrimaryInfo.NONE));
+                primary.map(connector.infos()::get).orElse(PrimaryInfo.NONE));
     }
 
     /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
     private static Optional<Endpoint> namedBeforeAnyOffer(SentinelPrimaryState state) {
         List<Endpoint> named = state.heard().values().stream()
-                .map(one -> one.reply().address())
+                .map(sentinel -> sentinel.reply().address())
                 .distinct()
                 .toList();
         return state.lastDecision().isNew() && named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
@@ -74,14 +74,14 @@ public record FailoverReadiness(
 
     private static List<RedisConnectionStatus> concerning(ServiceName service, List<RedisConnectionStatus> all) {
         return all.stream()
-                .filter(one -> one.services().contains(service))
+                .filter(connection -> connection.services().contains(service))
                 .sorted(Comparator.comparing(RedisConnectionStatus::address))
                 .toList();
     }
 
     /** Returns the replicas as the primary sees them; empty if the login may not ask for that. */
     Optional<AttachedReplicas> attached() {
-        return facts.replicas();
+        return primaryInfo.replicas();
     }
 
     /** Returns the risks, those of the Sentinels first. */
@@ -106,8 +106,8 @@ public record FailoverReadiness(
 
     /** Returns the Sentinels of whose readiness the test holds, sorted by address. */
     List<Endpoint> sentinelsThat(Predicate<SentinelFailoverReadiness> test) {
-        return said.entrySet().stream()
-                .filter(one -> test.test(one.getValue()))
+        return bySentinel.entrySet().stream()
+                .filter(entry -> test.test(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

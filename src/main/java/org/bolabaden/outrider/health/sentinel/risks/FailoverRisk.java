@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject tells the risk from the service's other risks
  * @param title the fault and its place
- * @param next the remedy
+ * @param remedy the remedy
  * @param timeout how long the fault must last before it is reported
  * @param backend the backend whose failed check or drain would explain the fault
  */
 record FailoverRisk(
-        String subject, String title, String why, String next, Duration timeout, Optional<BackendId> backend) {
+        String subject, String title, String why, String remedy, Duration timeout, Optional<BackendId> backend) {
     // Sentinels greet each other every 2 s, and a replica connects anew every second.
     private static final Duration USUAL = Duration.ofSeconds(5);
     // Sentinels learn of replicas, and correct their roles, every 10 s.
     private static final Duration SENTINELS_ROUND = Duration.ofSeconds(12);
 
-    FailoverRisk(String subject, String title, String why, String next) {
-        this(subject, title, why, next, USUAL, Optional.empty());
+    FailoverRisk(String subject, String title, String why, String remedy) {
+        this(subject, title, why, remedy, USUAL, Optional.empty());
     }
 
     /** Returns this risk for a fault that the Sentinels fix by themselves after a start or a failover. */
@@ -40,17 +40,17 @@ record FailoverRisk(
     }
 
     FailoverRisk after(Duration wait) {
-        return new FailoverRisk(subject, title, why, next, wait, backend);
+        return new FailoverRisk(subject, title, why, remedy, wait, backend);
     }
 
     FailoverRisk about(@Nullable BackendId server) {
-        return new FailoverRisk(subject, title, why, next, timeout, Optional.ofNullable(server));
+        return new FailoverRisk(subject, title, why, remedy, timeout, Optional.ofNullable(server));
     }
 
     Cause cause(ServiceName service, Instant since) {
         if (subject.equals(WriteRefusalDiagnosis.SUBJECT)) {
             return Cause.ofOutage(
-                    CauseKind.WRITES_REFUSED, service.value(), title, why, next, since, List.of(service.value()));
+                    CauseKind.WRITES_REFUSED, service.value(), title, why, remedy, since, List.of(service.value()));
         }
         return new Cause(
                 CauseKind.FAILOVER,
@@ -59,7 +59,7 @@ record FailoverRisk(
                 title,
                 subject.equals(StalledFailoverDiagnosis.SUBJECT) ? "" : "the next failover of " + service + " may fail",
                 why,
-                next,
+                remedy,
                 since,
                 new Cause.About(
                         Optional.empty(),

@@ -13,7 +13,7 @@ public final class FailoverRiskDiagnostics {
     private Map<String, Instant> since = Map.of();
     private volatile List<Cause> causes = List.of();
 
-    public void look(List<FailoverReadiness> services, Instant now) {
+    public void check(List<FailoverReadiness> services, Instant now) {
         Map<String, Instant> present = new HashMap<>();
         List<Cause> lasting = new ArrayList<>();
         for (FailoverReadiness readiness : services) {

@@ -70,8 +70,8 @@ record ReplicaRisks(FailoverReadiness readiness, Endpoint primary) {
 
     private List<Endpoint> sentinelsThatSee(Endpoint replica, SentinelReplicaReply.Flaw flaw) {
         // A Sentinel that does not see the primary either is a risk of its own.
-        return readiness.sentinelsThat(readiness -> !readiness.callsPrimaryDown()
-                && readiness.watched().contains(new SentinelReplicaReply(replica, Optional.of(flaw))));
+        return readiness.sentinelsThat(sentinel -> !sentinel.callsPrimaryDown()
+                && sentinel.watched().contains(new SentinelReplicaReply(replica, Optional.of(flaw))));
     }
 
     /** A Redis that hangs still passes a check of its port. One that only this node misses is no risk. */

@@ -22,18 +22,18 @@ final class SentinelRisks {
     // One pause or step of the clock causes 30 s of TILT, which end by themselves.
     private static final Duration LASTING_TILT = Duration.ofSeconds(35);
 
-    private final FailoverReadiness known;
+    private final FailoverReadiness readiness;
     private final String master;
 
     /** The Sentinels that answer and monitor the master, by address. */
     private final Map<Endpoint, SentinelId> working = new TreeMap<>();
 
     SentinelRisks(FailoverReadiness readiness) {
-        this.known = readiness;
+        this.readiness = readiness;
         master = readiness.tracked().master();
         readiness.sentinels().stream()
-                .filter(one -> readiness.said().containsKey(one.address()))
-                .forEach(one -> one.id().ifPresent(id -> working.put(one.address(), id)));
+                .filter(connection -> readiness.bySentinel().containsKey(connection.address()))
+                .forEach(connection -> connection.id().ifPresent(id -> working.put(connection.address(), id)));
     }
 
     /** Returns the risks. Sentinels that share an id also disturb the others, so nothing more is said about those. */
@@ -46,34 +46,36 @@ final class SentinelRisks {
         boolean explained = missing.stream().anyMatch(risk -> risk.subject().equals(MAJORITY));
         return Stream.concat(
                 missing.stream(),
-                known.primary()
+                readiness
+                        .primary()
                         .map(this::ofWorking)
                         .orElseGet(() ->
-                                explained ? Stream.empty() : new StalledFailoverDiagnosis(known).risk().stream()));
+                                explained ? Stream.empty() : new StalledFailoverDiagnosis(readiness).risk().stream()));
     }
 
     private Stream<FailoverRisk> missing() {
-        List<RedisConnectionStatus> missing = known.sentinels().stream()
-                .filter(one -> known.tracked().sentinels().contains(one.address()))
-                .filter(one -> !working.containsKey(one.address()))
+        List<RedisConnectionStatus> missing = readiness.sentinels().stream()
+                .filter(connection -> readiness.tracked().sentinels().contains(connection.address()))
+                .filter(connection -> !working.containsKey(connection.address()))
                 .toList();
         int all = working.size() + missing.size();
         if (!missing.isEmpty() && working.size() <= all / 2) {
             return Stream.of(new FailoverRisk(
                     MAJORITY,
-                    "the Sentinels of " + known.tracked().service() + " have no majority",
+                    "the Sentinels of " + readiness.tracked().service() + " have no majority",
                     working.size() + " of " + all + " work; "
                             + missing.stream().map(SentinelRisks::reason).collect(Collectors.joining("; ")),
                     remedy(missing.getFirst())));
         }
         return missing.stream()
-                .filter(one -> one.up() || !isHostDown(one.address().host()))
-                .map(one -> new FailoverRisk(
-                        "sentinel " + one.address(),
-                        "the Sentinel at " + one.address()
-                                + (one.up() ? " does not monitor " + master : " does not answer"),
-                        reason(one),
-                        remedy(one)));
+                .filter(connection ->
+                        connection.up() || !isHostDown(connection.address().host()))
+                .map(connection -> new FailoverRisk(
+                        "sentinel " + connection.address(),
+                        "the Sentinel at " + connection.address()
+                                + (connection.up() ? " does not monitor " + master : " does not answer"),
+                        reason(connection),
+                        remedy(connection)));
     }
 
     private static String reason(RedisConnectionStatus sentinel) {
@@ -97,7 +99,7 @@ final class SentinelRisks {
      * fault.
      */
     private boolean isHostDown(String host) {
-        List<RedisConnectionStatus> there = known.servers().stream()
+        List<RedisConnectionStatus> there = readiness.servers().stream()
                 .filter(server -> server.address().host().equals(host))
                 .toList();
         return !there.isEmpty() && there.stream().noneMatch(RedisConnectionStatus::up);
@@ -106,9 +108,9 @@ final class SentinelRisks {
     private Stream<FailoverRisk> sharedIds() {
         Map<SentinelId, List<Endpoint>> byId = new LinkedHashMap<>();
         working.entrySet().stream()
-                .filter(one -> known.tracked().sentinels().contains(one.getKey()))
-                .forEach(one -> byId.computeIfAbsent(one.getValue(), _ -> new ArrayList<>())
-                        .add(one.getKey()));
+                .filter(entry -> readiness.tracked().sentinels().contains(entry.getKey()))
+                .forEach(entry -> byId.computeIfAbsent(entry.getValue(), _ -> new ArrayList<>())
+                        .add(entry.getKey()));
         return byId.values().stream()
                 .filter(same -> same.size() > 1)
                 .map(same -> new FailoverRisk(
@@ -128,13 +130,16 @@ final class SentinelRisks {
     private Stream<FailoverRisk> ofWorking(Endpoint primary) {
         Map<Endpoint, SentinelFailoverReadiness> watching = new TreeMap<>();
         List<FailoverRisk> risks = new ArrayList<>();
-        new TreeMap<>(known.said())
-                .forEach((at, readiness) -> aboutPrimary(at, readiness.reply(), primary)
-                        .ifPresentOrElse(risks::add, () -> watching.put(at, readiness)));
+        new TreeMap<>(readiness.bySentinel())
+                .forEach((at, sentinelReadiness) -> aboutPrimary(at, sentinelReadiness.reply(), primary)
+                        .ifPresentOrElse(risks::add, () -> watching.put(at, sentinelReadiness)));
         watching.keySet().retainAll(working.keySet());
-        watching.forEach((at, readiness) -> withoutReplicas(at, readiness).ifPresent(risks::add));
-        known.sentinelsThat(readiness -> readiness.timers().tilt()).forEach(at -> risks.add(tilted(at)));
-        SentinelVotingRisks votes = new SentinelVotingRisks(known.tracked(), primary, working, watching);
+        watching.forEach((at, sentinelReadiness) ->
+                withoutReplicas(at, sentinelReadiness).ifPresent(risks::add));
+        readiness
+                .sentinelsThat(sentinelReadiness -> sentinelReadiness.timers().tilt())
+                .forEach(at -> risks.add(tilted(at)));
+        SentinelVotingRisks votes = new SentinelVotingRisks(readiness.tracked(), primary, working, watching);
         return Stream.concat(risks.stream(), votes.risks());
     }
 
@@ -170,15 +175,15 @@ final class SentinelRisks {
                         + sentinel.host() + "."));
     }
 
-    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFailoverReadiness readiness) {
-        if (readiness.replicas() > 0 || known.linkedReplicas().isEmpty()) {
+    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFailoverReadiness sentinelReadiness) {
+        if (sentinelReadiness.replicas() > 0 || readiness.linkedReplicas().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new FailoverRisk(
                         "replicas " + sentinel,
                         "the Sentinel at " + sentinel + " knows no replica",
                         "it learns the replicas from the primary's answer to INFO, and has not learnt of "
-                                + FailoverRisk.list(known.linkedReplicas()),
+                                + FailoverRisk.list(readiness.linkedReplicas()),
                         "Let the Sentinels' user run INFO on the primary, and do not rename that command.")
                 .afterSentinelsRound());
     }

@@ -38,8 +38,9 @@ record SentinelVotingRisks(
     /** Returns why the first Sentinel that lacks this one's vote does not get it. */
     private Optional<FailoverRisk> unheard(Endpoint other) {
         return watching.entrySet().stream()
-                .filter(one -> !Objects.equals(working.get(one.getKey()), working.get(other)))
-                .flatMap(one -> one.getValue().peers().flatMap(peers -> unheard(other, one.getKey(), peers)).stream())
+                .filter(entry -> !Objects.equals(working.get(entry.getKey()), working.get(other)))
+                .flatMap(entry ->
+                        entry.getValue().peers().flatMap(peers -> unheard(other, entry.getKey(), peers)).stream())
                 .findFirst();
     }
 
@@ -94,7 +95,8 @@ record SentinelVotingRisks(
         }
         return Stream.concat(
                 highQuorums(all),
-                watching.entrySet().stream().flatMap(one -> deadPeers(one.getKey(), one.getValue(), all).stream()));
+                watching.entrySet().stream()
+                        .flatMap(entry -> deadPeers(entry.getKey(), entry.getValue(), all).stream()));
     }
 
     /**
@@ -103,7 +105,7 @@ record SentinelVotingRisks(
      */
     private int left(int all) {
         int elsewhere = (int) working.entrySet().stream()
-                .filter(one -> !one.getKey().host().equals(primary.host()))
+                .filter(entry -> !entry.getKey().host().equals(primary.host()))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .count();
@@ -119,7 +121,7 @@ record SentinelVotingRisks(
                         .add(sentinel);
             }
         });
-        return byQuorum.entrySet().stream().map(one -> highQuorum(one.getKey(), one.getValue(), all));
+        return byQuorum.entrySet().stream().map(entry -> highQuorum(entry.getKey(), entry.getValue(), all));
     }
 
     private FailoverRisk highQuorum(int quorum, List<Endpoint> sentinels, int all) {

@@ -13,7 +13,7 @@ final class WriteRefusalDiagnosis {
 
     static Optional<FailoverRisk> of(FailoverReadiness readiness, Endpoint primary) {
         String title = readiness.tracked().service() + " refuses writes";
-        if (readiness.facts().lacksReplicas()) {
+        if (readiness.primaryInfo().lacksReplicas()) {
             return Optional.of(new FailoverRisk(
                     SUBJECT,
                     title,
@@ -22,14 +22,14 @@ final class WriteRefusalDiagnosis {
                     "Start a replica. To write without one meanwhile, send 'CONFIG SET min-replicas-to-write 0' to "
                             + primary + "."));
         }
-        if (readiness.facts().limits().full()) {
+        if (readiness.primaryInfo().limits().full()) {
             return Optional.of(new FailoverRisk(
                     SUBJECT,
                     title,
                     "the primary " + primary + " has reached its maxmemory, and answers OOM",
                     "Delete keys, raise maxmemory, or set a maxmemory-policy that evicts keys."));
         }
-        if (readiness.facts().limits().noRoom()) {
+        if (readiness.primaryInfo().limits().noRoom()) {
             return Optional.of(new FailoverRisk(
                     SUBJECT,
                     readiness.tracked().service() + " refuses new clients",

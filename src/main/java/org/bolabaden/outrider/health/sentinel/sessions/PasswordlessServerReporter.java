@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.redis.ConnectionTarget;
 /** Logs once for each server that needs no login although one is configured. Confined to one event loop. */
 final class PasswordlessServerReporter implements Consumer<ConnectionTarget> {
     // Bounds the servers that are remembered; no fleet has this many.
-    private static final int MAX = 1_024;
+    private static final int MAX_SERVERS = 1_024;
 
     private final EventSink events;
     private final Set<Endpoint> reported = new HashSet<>();
@@ -22,7 +22,7 @@ final class PasswordlessServerReporter implements Consumer<ConnectionTarget> {
 
     @Override
     public void accept(ConnectionTarget target) {
-        if (reported.size() < MAX && reported.add(target.address())) {
+        if (reported.size() < MAX_SERVERS && reported.add(target.address())) {
             events.emit(Event.info("login_not_needed")
                     .backend(target.address())
                     .reason("the server has no password or no such user, so Outrider"

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * ends the connection, so the first responses of the next one show it. To be used on its event loop alone.
  */
 final class PrimaryInfoPoller {
-    private static final Duration RESPONSE = Duration.ofMillis(500);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(500);
     private static final Duration SETTINGS_EVERY = Duration.ofMinutes(1);
     // INFO is asked this often, so that a recent count of keys is at hand to detect data loss after a restart.
     private static final Duration INFO_EVERY = Duration.ofMillis(1_900);
@@ -34,7 +34,7 @@ final class PrimaryInfoPoller {
     }
 
     /** Sends the requests that are due. */
-    void ask() {
+    void poll() {
         if (settingsDue.hasPassed()) {
             settingsDue = Deadline.after(SETTINGS_EVERY);
             askForSettings();
@@ -42,11 +42,11 @@ final class PrimaryInfoPoller {
         if (infoDue.hasPassed()) {
             infoDue = Deadline.after(INFO_EVERY);
             connection
-                    .ask(RESPONSE, "INFO")
-                    .onSuccess(response -> RedisInfoReply.parse(response.text())
-                            .ifPresent(info -> listener.accept(facts -> facts.withInfo(info)
-                                    .withReplicas(AttachedReplicas.parse(response.text()))
-                                    .withLimits(WriteRefusalConditions.parse(response.text())))))
+                    .ask(RESPONSE_TIMEOUT, "INFO")
+                    .onSuccess(reply -> RedisInfoReply.parse(reply.text())
+                            .ifPresent(info -> listener.accept(before -> before.withInfo(info)
+                                    .withReplicas(AttachedReplicas.parse(reply.text()))
+                                    .withLimits(WriteRefusalConditions.parse(reply.text())))))
                     // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
                     .onFailure(refused -> infoDue = settingsDue);
         }
@@ -54,16 +54,15 @@ final class PrimaryInfoPoller {
 
     private void askForSettings() {
         connection
-                .ask(RESPONSE, "CONFIG", "GET", "min-replicas-*")
-                .onSuccess(response ->
-                        listener.accept(facts -> facts.withMinReplicas(ReplyParser.minReplicas(response.words()))));
+                .ask(RESPONSE_TIMEOUT, "CONFIG", "GET", "min-replicas-*")
+                .onSuccess(reply ->
+                        listener.accept(before -> before.withMinReplicas(ReplyParser.minReplicas(reply.words()))));
         connection
-                .ask(RESPONSE, "CONFIG", "GET", "save")
-                .onSuccess(response -> listener.accept(facts -> facts.withSnapshots(snapshots(response))));
+                .ask(RESPONSE_TIMEOUT, "CONFIG", "GET", "save")
+                .onSuccess(reply -> listener.accept(before -> before.withSnapshots(snapshots(reply))));
     }
 
-    private static Optional<Boolean> snapshots(Reply response) {
-        return Optional.ofNullable(ReplyParser.pairs(response.words()).get("save"))
-                .map(rules -> !rules.isBlank());
+    private static Optional<Boolean> snapshots(Reply reply) {
+        return Optional.ofNullable(ReplyParser.pairs(reply.words()).get("save")).map(rules -> !rules.isBlank());
     }
 }

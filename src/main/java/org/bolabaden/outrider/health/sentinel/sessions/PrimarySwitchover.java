@@ -48,9 +48,9 @@ public final class PrimarySwitchover {
     private static final Duration MAX_FAILOVER = Duration.ofSeconds(30);
     // The pause of writes is renewed at each poll, so that it ends soon if this process dies.
     private static final Duration PAUSE = Duration.ofSeconds(5);
-    private static final Duration MAX_ASKING = Duration.ofSeconds(5);
-    private static final Duration RESPONSE = Duration.ofSeconds(2);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration MAX_REQUEST = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final SentinelConnector connector;
     private final SinglePrimaryService service;
@@ -106,7 +106,7 @@ public final class PrimarySwitchover {
         } finally {
             if (paused) {
                 // If this command fails, the pause runs out by itself.
-                tries(old, "CLIENT", "UNPAUSE");
+                tryAsk(old, "CLIENT", "UNPAUSE");
             }
         }
     }
@@ -115,7 +115,7 @@ public final class PrimarySwitchover {
         List<Endpoint> replicas = new ArrayList<>();
         for (Endpoint server : service.listed().keySet()) {
             // A server that does not answer is skipped: it could not be proven to be the primary either.
-            if (!server.equals(old) && tries(server, "ROLE").isPresent()) {
+            if (!server.equals(old) && tryAsk(server, "ROLE").isPresent()) {
                 replicas.add(server);
             }
         }
@@ -147,7 +147,7 @@ public final class PrimarySwitchover {
             return OptionalLong.empty();
         }
         paused = true;
-        OptionalLong offset = tries(old, "ROLE").map(PrimarySwitchover::offset).orElse(OptionalLong.empty());
+        OptionalLong offset = tryAsk(old, "ROLE").map(PrimarySwitchover::offset).orElse(OptionalLong.empty());
         if (offset.isEmpty()) {
             throw new Failed("the primary " + old + " does not report its replication offset: try again");
         }
@@ -178,7 +178,7 @@ public final class PrimarySwitchover {
     }
 
     private boolean hasReached(Endpoint replica, long offset) throws InterruptedException {
-        return tries(replica, "ROLE")
+        return tryAsk(replica, "ROLE")
                 .filter(role -> ReplyParser.role(role.words()).orElse(null) instanceof RedisRole.Replica)
                 .filter(role -> offset(role).orElse(-1) >= offset)
                 .isPresent();
@@ -196,7 +196,7 @@ public final class PrimarySwitchover {
     private Endpoint awaitNext() throws Failed, InterruptedException {
         Deadline deadline = Deadline.after(MAX_FAILOVER);
         while (!deadline.hasPassed()) {
-            Optional<Endpoint> next = offered.get().filter(one -> !one.equals(old));
+            Optional<Endpoint> next = offered.get().filter(primary -> !primary.equals(old));
             if (next.isPresent()) {
                 return next.get();
             }
@@ -222,7 +222,7 @@ public final class PrimarySwitchover {
             ask(old, "REPLICAOF", host, Integer.toString(next.port()));
             paused = true;
             // A server without a configuration file refuses this command, which does no harm.
-            tries(old, "CONFIG", "REWRITE");
+            tryAsk(old, "CONFIG", "REWRITE");
             ask(old, "CLIENT", "KILL", "TYPE", "normal");
             ask(old, "CLIENT", "KILL", "TYPE", "pubsub");
         } catch (Failed refused) {
@@ -232,13 +232,13 @@ public final class PrimarySwitchover {
     }
 
     private void rest() throws InterruptedException {
-        Thread.sleep(LOOK);
+        Thread.sleep(POLL_INTERVAL);
         renewPause();
     }
 
     private void renewPause() throws InterruptedException {
         if (paused) {
-            tries(old, pausing());
+            tryAsk(old, pausing());
         }
     }
 
@@ -251,7 +251,7 @@ public final class PrimarySwitchover {
                 .reason(warning));
     }
 
-    private Optional<Reply> tries(Endpoint server, String... command) throws InterruptedException {
+    private Optional<Reply> tryAsk(Endpoint server, String... command) throws InterruptedException {
         try {
             return Optional.of(ask(server, command));
         } catch (Failed silent) {
@@ -260,22 +260,22 @@ public final class PrimarySwitchover {
     }
 
     private Reply ask(Endpoint server, String... command) throws Failed, InterruptedException {
-        return use(server, connection -> connection.ask(RESPONSE, command));
+        return use(server, connection -> connection.ask(RESPONSE_TIMEOUT, command));
     }
 
     private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {
         return await(connector.use(
-                RolePollingSessions.place(service.source(), server).orElseThrow(), what));
+                RolePollingSessions.target(service.source(), server).orElseThrow(), what));
     }
 
     private static <T> T await(CompletionStage<T> response) throws Failed, InterruptedException {
         try {
-            return response.toCompletableFuture().get(MAX_ASKING.toMillis(), TimeUnit.MILLISECONDS);
+            return response.toCompletableFuture().get(MAX_REQUEST.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
             throw new Failed(
                     ConnectionError.why(Optional.ofNullable(failed.getCause()).orElse(failed)));
         } catch (TimeoutException silent) {
-            throw new Failed("no answer within " + MAX_ASKING.toSeconds() + " s");
+            throw new Failed("no answer within " + MAX_REQUEST.toSeconds() + " s");
         }
     }
 }

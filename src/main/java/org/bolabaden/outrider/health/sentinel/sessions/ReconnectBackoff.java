@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.time.Backoff;
 final class ReconnectBackoff {
     private static final Duration FIRST = Duration.ofMillis(100);
     // The wait is a random 50 to 100 % of the full delay, so that the nodes do not all reconnect at once.
-    private static final double MIN = 0.5;
+    private static final double MIN_SHARE = 0.5;
 
     private ReconnectBackoff() {}
 
@@ -23,6 +23,6 @@ final class ReconnectBackoff {
             return Duration.ZERO;
         }
         Duration full = new Backoff(FIRST, max).after(failures);
-        return Duration.ofNanos((long) (full.toNanos() * (MIN + (1 - MIN) * random)));
+        return Duration.ofNanos((long) (full.toNanos() * (MIN_SHARE + (1 - MIN_SHARE) * random)));
     }
 }

@@ -38,7 +38,7 @@ final class RolePollingSession {
     private static final Duration INFO_EVERY = Duration.ofMillis(4_500);
     // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
     private static final Duration INFO_AFTER_REFUSAL = Duration.ofMinutes(1);
-    private static final Duration RESPONSE = Duration.ofMillis(500);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(500);
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
     private static final Duration MAX_URGENT_WAIT = Duration.ofMillis(50);
     // A server that breaks the protocol is not Redis and will hardly become one, so it is retried rarely.
@@ -53,7 +53,7 @@ final class RolePollingSession {
     private boolean urgent;
     private boolean offered;
     private boolean watchedClosely;
-    private @Nullable RedisConnection link;
+    private @Nullable RedisConnection connection;
     private long timer = -1;
     private int generation;
     private Deadline steadyFrom = Deadline.now();
@@ -61,7 +61,7 @@ final class RolePollingSession {
     private int replicas;
     private Deadline infoDue = Deadline.now();
     private boolean closed;
-    private @Nullable PrimaryInfoPoller requests;
+    private @Nullable PrimaryInfoPoller infoPoller;
 
     RolePollingSession(
             ConnectionTarget target, RedisConnector connector, InstantSource clock, RolePollingSessions listener) {
@@ -71,7 +71,7 @@ final class RolePollingSession {
         this.listener = listener;
     }
 
-    ConnectionTarget place() {
+    ConnectionTarget target() {
         return target;
     }
 
@@ -87,7 +87,7 @@ final class RolePollingSession {
         watchedClosely = closely;
         urgent = soon;
         if (primary && !offered) {
-            requests = null;
+            infoPoller = null;
         }
         offered = primary;
         // If a timer is waiting for the next ROLE request or connection attempt, make that attempt or request now.
@@ -101,13 +101,13 @@ final class RolePollingSession {
             return;
         }
         int attempt = ++generation;
-        connector.dial(target, attempt, RESPONSE).onComplete(done -> {
+        connector.connect(target, attempt, RESPONSE_TIMEOUT).onComplete(done -> {
             if (closed || attempt != generation) {
                 if (done.succeeded()) {
                     done.result().close();
                 }
             } else if (done.succeeded()) {
-                link = done.result();
+                connection = done.result();
                 steadyFrom = Deadline.after(CALM);
                 done.result().listen(message -> {}, why -> lost(attempt, why));
                 ask();
@@ -118,17 +118,17 @@ final class RolePollingSession {
     }
 
     private void ask() {
-        RedisConnection connection = link;
-        if (connection == null) {
+        RedisConnection current = connection;
+        if (current == null) {
             return;
         }
         int attempt = generation;
         Instant asked = clock.instant();
         if (replica && !urgent && infoDue.hasPassed()) {
-            askForInfo(connection, attempt, asked);
+            askForInfo(current, attempt, asked);
             return;
         }
-        connection.ask(RESPONSE, "ROLE").onComplete(done -> {
+        current.ask(RESPONSE_TIMEOUT, "ROLE").onComplete(done -> {
             if (attempt != generation) {
                 return;
             }
@@ -144,8 +144,8 @@ final class RolePollingSession {
      * Asks a replica for its role and priority. After a refusal, or a response that is no replica's, it asks for ROLE
      * at once.
      */
-    private void askForInfo(RedisConnection connection, int attempt, Instant asked) {
-        connection.ask(RESPONSE, "INFO", "replication").onComplete(done -> {
+    private void askForInfo(RedisConnection current, int attempt, Instant asked) {
+        current.ask(RESPONSE_TIMEOUT, "INFO", "replication").onComplete(done -> {
             if (attempt != generation) {
                 return;
             }
@@ -156,16 +156,16 @@ final class RolePollingSession {
             infoDue = Deadline.after(done.succeeded() ? INFO_EVERY : INFO_AFTER_REFUSAL);
             Optional<ReplicaInfoReply> info =
                     done.succeeded() ? ReplicaInfoReply.parse(done.result().text()) : Optional.empty();
-            info.ifPresent(said -> listener.promotable(this, said.promotable()));
-            info.ifPresentOrElse(said -> heard(Optional.of(said.role()), asked), this::ask);
+            info.ifPresent(reply -> listener.promotable(this, reply.promotable()));
+            info.ifPresentOrElse(reply -> heard(Optional.of(reply.role()), asked), this::ask);
         });
     }
 
-    private void answered(int attempt, Reply response, Instant asked) {
-        replicas = ReplyParser.replicas(response);
-        Optional<RedisRole> role = ReplyParser.role(response);
+    private void answered(int attempt, Reply reply, Instant asked) {
+        replicas = ReplyParser.replicas(reply);
+        Optional<RedisRole> role = ReplyParser.role(reply);
         // A replica whose primary has no address still counts as a valid reply.
-        if (role.isEmpty() && response.words().indexOf("slave") != 0) {
+        if (role.isEmpty() && reply.words().indexOf("slave") != 0) {
             lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
             return;
         }
@@ -179,8 +179,8 @@ final class RolePollingSession {
         if (steadyFrom.hasPassed()) {
             failedAttempts = 0;
         }
-        role.ifPresent(said -> listener.answered(this, said, asked));
-        askForFacts();
+        role.ifPresent(reported -> listener.answered(this, reported, asked));
+        pollInfo();
         wake(urgent ? URGENT : watchedClosely ? closePause(replicas, untilShared(OFFERED)) : untilShared(CALM));
     }
 
@@ -198,19 +198,19 @@ final class RolePollingSession {
         return replicas > 1 && untilShared.compareTo(IN_STEP) >= 0 ? untilShared : OFFERED;
     }
 
-    private void askForFacts() {
-        RedisConnection connection = link;
-        if (connection == null || !offered) {
+    private void pollInfo() {
+        RedisConnection current = connection;
+        if (current == null || !offered) {
             return;
         }
-        if (requests == null) {
-            requests = new PrimaryInfoPoller(connection, change -> {
+        if (infoPoller == null) {
+            infoPoller = new PrimaryInfoPoller(current, change -> {
                 if (offered) {
                     listener.learned(this, change);
                 }
             });
         }
-        requests.ask();
+        infoPoller.poll();
     }
 
     private void lost(int attempt, Throwable why) {
@@ -234,7 +234,7 @@ final class RolePollingSession {
         }
         timer = connector.vertx().setTimer(Math.max(1, in.toMillis()), fired -> {
             timer = -1;
-            if (link == null) {
+            if (connection == null) {
                 connect();
             } else {
                 ask();
@@ -244,12 +244,12 @@ final class RolePollingSession {
 
     private void hangUp() {
         generation++;
-        RedisConnection connection = link;
-        link = null;
-        requests = null;
+        RedisConnection current = connection;
+        connection = null;
+        infoPoller = null;
         replica = false;
-        if (connection != null) {
-            connection.close();
+        if (current != null) {
+            current.close();
         }
     }
 

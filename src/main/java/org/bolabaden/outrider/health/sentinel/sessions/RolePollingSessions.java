@@ -34,32 +34,32 @@ import org.jspecify.annotations.Nullable;
 final class RolePollingSessions {
     private final RedisConnector connector;
     private final HostResolver resolver;
-    private final SentinelObservationBuffer out;
+    private final SentinelObservationBuffer buffer;
     private final InstantSource clock;
-    private final Map<ConnectionTarget, Member> members = new HashMap<>();
+    private final Map<ConnectionTarget, Server> servers = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
-    private final ObservableValue<List<RedisConnectionStatus>> reached = new ObservableValue<>(List.of());
-    private final ObservableValue<Map<Endpoint, PrimaryInfo>> facts = new ObservableValue<>(Map.of());
+    private final ObservableValue<List<RedisConnectionStatus>> statuses = new ObservableValue<>(List.of());
+    private final ObservableValue<Map<Endpoint, PrimaryInfo>> infos = new ObservableValue<>(Map.of());
 
     /** One Redis server, reached with one login and TLS setting. */
-    private static final class Member {
+    private static final class Server {
         private final RolePollingSession session;
-        private final Map<ServiceName, SinglePrimaryService> watches = new HashMap<>();
+        private final Map<ServiceName, SinglePrimaryService> services = new HashMap<>();
         private Instant since;
         private boolean up;
         private @Nullable String reason;
 
-        private Member(RolePollingSession session, Instant now) {
+        private Server(RolePollingSession session, Instant now) {
             this.session = session;
             this.since = now;
         }
     }
 
     RolePollingSessions(
-            RedisConnector connector, HostResolver resolver, SentinelObservationBuffer out, InstantSource clock) {
+            RedisConnector connector, HostResolver resolver, SentinelObservationBuffer buffer, InstantSource clock) {
         this.connector = connector;
         this.resolver = resolver;
-        this.out = out;
+        this.buffer = buffer;
         this.clock = clock;
     }
 
@@ -69,42 +69,42 @@ final class RolePollingSessions {
      * @param urgent the services whose backends are asked often
      * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
-    void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
+    void follow(Collection<SinglePrimaryService> tracked, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Instant now = clock.instant();
-        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> desired = wanted(watches);
+        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> desired = desired(tracked);
         desired.forEach((target, services) -> {
-            Member member = members.get(target);
-            if (member == null) {
-                member = new Member(new RolePollingSession(target, connector, clock, this), now);
-                members.put(target, member);
-                member.session.connect();
+            Server server = servers.get(target);
+            if (server == null) {
+                server = new Server(new RolePollingSession(target, connector, clock, this), now);
+                servers.put(target, server);
+                server.session.connect();
             }
-            member.watches.clear();
-            member.watches.putAll(services);
-            member.session.setPace(
+            server.services.clear();
+            server.services.putAll(services);
+            server.session.setPace(
                     services.keySet().stream().anyMatch(urgent::contains),
                     offered.containsKey(target.address()),
                     offered.getOrDefault(target.address(), false));
         });
-        for (Member member : List.copyOf(members.values())) {
-            if (!desired.containsKey(member.session.place())) {
-                members.remove(member.session.place());
-                unpromotable.remove(member.session.place().address());
-                member.session.close();
+        for (Server server : List.copyOf(servers.values())) {
+            if (!desired.containsKey(server.session.target())) {
+                servers.remove(server.session.target());
+                unpromotable.remove(server.session.target().address());
+                server.session.close();
             }
         }
-        Map<Endpoint, PrimaryInfo> kept = new HashMap<>(facts.get());
+        Map<Endpoint, PrimaryInfo> kept = new HashMap<>(infos.get());
         kept.keySet().retainAll(offered.keySet());
-        facts.set(Map.copyOf(kept));
+        infos.set(Map.copyOf(kept));
         publishStatus();
     }
 
-    private static Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted(
-            Collection<SinglePrimaryService> watches) {
+    private static Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> desired(
+            Collection<SinglePrimaryService> services) {
         Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> desired = new HashMap<>();
-        for (SinglePrimaryService service : watches) {
+        for (SinglePrimaryService service : services) {
             for (Endpoint address : service.listed().keySet()) {
-                place(service.source(), address)
+                target(service.source(), address)
                         .ifPresent(target -> desired.computeIfAbsent(target, fresh -> new HashMap<>())
                                 .put(service.service(), service));
             }
@@ -115,7 +115,7 @@ final class RolePollingSessions {
     /**
      * Returns how to connect to a service's Redis server; empty if the registry names the primary, so none is asked.
      */
-    static Optional<ConnectionTarget> place(PrimaryDetectionMethod source, Endpoint address) {
+    static Optional<ConnectionTarget> target(PrimaryDetectionMethod source, Endpoint address) {
         return switch (source) {
             case PrimaryDetectionMethod.Sentinels sentinels ->
                 Optional.of(new ConnectionTarget(
@@ -130,45 +130,47 @@ final class RolePollingSessions {
     }
 
     void answered(RolePollingSession session, RedisRole role, Instant asked) {
-        of(session).ifPresent(member -> {
+        of(session).ifPresent(server -> {
             Instant now = clock.instant();
-            member.watches.forEach((service, watch) -> {
-                RedisRole said = role instanceof RedisRole.Replica replica
+            server.services.forEach((service, tracked) -> {
+                RedisRole canonical = role instanceof RedisRole.Replica replica
                         ? new RedisRole.Replica(
-                                resolver.canonical(replica.of(), watch.listed().keySet()), replica.linked())
+                                resolver.canonical(
+                                        replica.of(), tracked.listed().keySet()),
+                                replica.linked())
                         : role;
                 // A response that finds the buffer full is dropped; the next one follows within a second.
-                out.offer(new SentinelObservationMessage(
+                buffer.offer(new SentinelObservationMessage(
                         service,
-                        new SentinelObservation.Answered(now, session.place().address(), said, asked)));
+                        new SentinelObservation.Answered(now, session.target().address(), canonical, asked)));
             });
-            if (!member.up) {
-                setStatus(member, true, null);
+            if (!server.up) {
+                setStatus(server, true, null);
             }
         });
     }
 
     /** Records new info that an offered primary has reported about itself. */
     void learned(RolePollingSession session, UnaryOperator<PrimaryInfo> change) {
-        Endpoint primary = session.place().address();
-        Map<Endpoint, PrimaryInfo> next = new HashMap<>(facts.get());
+        Endpoint primary = session.target().address();
+        Map<Endpoint, PrimaryInfo> next = new HashMap<>(infos.get());
         List<Endpoint> listed = of(session).stream()
-                .flatMap(member -> member.watches.values().stream())
+                .flatMap(server -> server.services.values().stream())
                 .flatMap(service -> service.listed().keySet().stream())
                 .toList();
         next.put(
                 primary,
-                change.apply(facts.get().getOrDefault(primary, PrimaryInfo.NONE))
+                change.apply(infos.get().getOrDefault(primary, PrimaryInfo.NONE))
                         .spelled(replica -> resolver.canonical(replica, listed)));
-        facts.set(Map.copyOf(next));
+        infos.set(Map.copyOf(next));
     }
 
     /** Records whether the Sentinels may promote the replica. */
     void promotable(RolePollingSession session, boolean promotable) {
         if (promotable) {
-            unpromotable.remove(session.place().address());
+            unpromotable.remove(session.target().address());
         } else {
-            unpromotable.add(session.place().address());
+            unpromotable.add(session.target().address());
         }
     }
 
@@ -180,48 +182,48 @@ final class RolePollingSessions {
     /** Records that the Redis server cannot be asked. */
     void down(RolePollingSession session, String why) {
         of(session)
-                .filter(member -> member.up || !why.equals(member.reason))
-                .ifPresent(member -> setStatus(member, false, why));
+                .filter(server -> server.up || !why.equals(server.reason))
+                .ifPresent(server -> setStatus(server, false, why));
     }
 
-    private void setStatus(Member member, boolean up, @Nullable String reason) {
-        if (member.up != up) {
-            member.up = up;
-            member.since = clock.instant();
+    private void setStatus(Server server, boolean up, @Nullable String reason) {
+        if (server.up != up) {
+            server.up = up;
+            server.since = clock.instant();
         }
-        member.reason = reason;
+        server.reason = reason;
         publishStatus();
     }
 
-    private Optional<Member> of(RolePollingSession session) {
-        return Optional.ofNullable(members.get(session.place())).filter(member -> member.session == session);
+    private Optional<Server> of(RolePollingSession session) {
+        return Optional.ofNullable(servers.get(session.target())).filter(server -> server.session == session);
     }
 
     private void publishStatus() {
         List<RedisConnectionStatus> all = new ArrayList<>();
-        members.values()
-                .forEach(member -> all.add(new RedisConnectionStatus(
-                        member.session.place().address(),
-                        new HashSet<>(member.watches.keySet()),
-                        member.up,
-                        member.since,
+        servers.values()
+                .forEach(server -> all.add(new RedisConnectionStatus(
+                        server.session.target().address(),
+                        new HashSet<>(server.services.keySet()),
+                        server.up,
+                        server.since,
                         Optional.empty(),
-                        Optional.ofNullable(member.reason))));
-        reached.set(List.copyOf(all));
+                        Optional.ofNullable(server.reason))));
+        statuses.set(List.copyOf(all));
     }
 
     /** Returns the state of the connection to each Redis server. Any thread may call it. */
-    List<RedisConnectionStatus> reached() {
-        return reached.get();
+    List<RedisConnectionStatus> statuses() {
+        return statuses.get();
     }
 
     /** What the offered primaries have said about themselves. Any thread. */
-    Map<Endpoint, PrimaryInfo> facts() {
-        return facts.get();
+    Map<Endpoint, PrimaryInfo> infos() {
+        return infos.get();
     }
 
     void close() {
-        members.values().forEach(member -> member.session.close());
-        members.clear();
+        servers.values().forEach(server -> server.session.close());
+        servers.clear();
     }
 }

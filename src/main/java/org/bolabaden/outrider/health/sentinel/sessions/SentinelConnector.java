@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * everything that a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to,
  * because the registry changes at run time.
  *
- * <p>All its work runs on one event loop. The channel's buffer is bounded: an observation that does not fit is dropped and
- * its Sentinel is asked again, so a slow stage gets the present state late instead of a long backlog.
+ * <p>All its work runs on one event loop. The channel's buffer is bounded: an observation that does not fit is dropped
+ * and its Sentinel is asked again, so a slow stage gets the present state late instead of a long backlog.
  */
 @ApplicationScoped
 @Connector("redis-sentinel")
@@ -107,10 +107,10 @@ public class SentinelConnector implements InboundConnector {
      * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
     public void follow(
-            Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
+            Collection<SinglePrimaryService> services, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Sessions all = sessions;
         if (all != null) {
-            List<SinglePrimaryService> desired = List.copyOf(watches);
+            List<SinglePrimaryService> desired = List.copyOf(services);
             loop.runOnContext(ignored -> {
                 all.sentinels().follow(desired, urgent);
                 all.roles().follow(desired, urgent, offered);
@@ -132,8 +132,8 @@ public class SentinelConnector implements InboundConnector {
      */
     <T> CompletionStage<T> use(ConnectionTarget target, Function<RedisConnection, Future<T>> what) {
         return onLoop(all -> all.connector()
-                .dial(target, 0, CONNECTING)
-                .recover(failed -> all.connector().dial(target, 1, CONNECTING))
+                .connect(target, 0, CONNECTING)
+                .recover(failed -> all.connector().connect(target, 1, CONNECTING))
                 .compose(connection -> what.apply(connection).onComplete(done -> connection.close())));
     }
 
@@ -151,31 +151,31 @@ public class SentinelConnector implements InboundConnector {
     /** Returns the state of the connection to each Sentinel. */
     public List<RedisConnectionStatus> sentinels() {
         return Optional.ofNullable(sessions)
-                .map(all -> all.sentinels().reached())
+                .map(all -> all.sentinels().statuses())
                 .orElse(List.of());
     }
 
     /** Returns the state of the connection to each Redis server. */
     public List<RedisConnectionStatus> servers() {
-        return Optional.ofNullable(sessions).map(all -> all.roles().reached()).orElse(List.of());
+        return Optional.ofNullable(sessions).map(all -> all.roles().statuses()).orElse(List.of());
     }
 
     /** Returns how many replicas each offered primary needs to take a write; empty for a primary that does not say. */
     public Map<Endpoint, Optional<MinReplicas>> minReplicas() {
-        return facts().entrySet().stream()
+        return infos().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().minReplicas()));
     }
 
     /** What the offered primaries have said about themselves, by address. */
-    public Map<Endpoint, PrimaryInfo> facts() {
-        return Optional.ofNullable(sessions).map(all -> all.roles().facts()).orElse(Map.of());
+    public Map<Endpoint, PrimaryInfo> infos() {
+        return Optional.ofNullable(sessions).map(all -> all.roles().infos()).orElse(Map.of());
     }
 
     /** Returns what each connected Sentinel has said about the service's master. */
-    public Map<Endpoint, SentinelFailoverReadiness> sentinelFacts(ServiceName service) {
+    public Map<Endpoint, SentinelFailoverReadiness> sentinelReadiness(ServiceName service) {
         return Optional.ofNullable(sessions)
-                .map(all -> all.sentinels().facts(service))
+                .map(all -> all.sentinels().readiness(service))
                 .orElse(Map.of());
     }
 

@@ -116,10 +116,10 @@ public record SentinelFailoverReadiness(
                 replicas,
                 peers.map(all -> all.stream().map(spelled).toList()),
                 watched.stream()
-                        .map(one -> new SentinelReplicaReply(
+                        .map(replica -> new SentinelReplicaReply(
                                 resolver.canonical(
-                                        one.address(), tracked.listed().keySet()),
-                                one.flaw()))
+                                        replica.address(), tracked.listed().keySet()),
+                                replica.flaw()))
                         .toList(),
                 timers);
     }

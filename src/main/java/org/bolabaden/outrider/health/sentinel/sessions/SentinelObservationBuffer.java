@@ -9,9 +9,9 @@ import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessag
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
- * The bounded buffer of the channel {@code sentinel-signals}. An observation that does not fit is refused, and its Sentinel
- * is asked again later. That only costs time, because the next replies hold everything that counts. Only one thread may
- * offer observations.
+ * The bounded buffer of the channel {@code sentinel-signals}. An observation that does not fit is refused, and its
+ * Sentinel is asked again later. That only costs time, because the next replies hold everything that counts. Only one
+ * thread may offer observations.
  */
 final class SentinelObservationBuffer implements Flow.Publisher<Message<SentinelObservationMessage>> {
     private final BlockingQueue<Message<SentinelObservationMessage>> waiting;

@@ -85,8 +85,8 @@ final class SentinelObservationSequencer {
     }
 
     /**
-     * Resends the observation that a Sentinel's connection was lost, if a full buffer refused it earlier. Returns true if no
-     * such observation is left to send.
+     * Resends the observation that a Sentinel's connection was lost, if a full buffer refused it earlier. Returns true
+     * if no such observation is left to send.
      */
     boolean settled() {
         if (pendingLoss.filter(out).isPresent()) {

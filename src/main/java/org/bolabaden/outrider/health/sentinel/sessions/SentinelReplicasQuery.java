@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 /** Asks one Sentinel for the replicas that it knows. No decision waits for the response. Confined to its event loop. */
 final class SentinelReplicasQuery {
 
-    private static final Duration RESPONSE = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
     // After a refusal the request is sent less often, because Sentinel logs each refusal of its ACL.
     private static final Duration AFTER_REFUSAL = Duration.ofMinutes(1);
     // A Sentinel never forgets a replica, and gives 1 kB for each. A response of over 1 MiB would end the connection.
@@ -32,7 +32,7 @@ final class SentinelReplicasQuery {
     /** Returns the fields of each replica, or none if they cannot be had. The future never fails. */
     Future<List<Map<String, String>>> ask(
             RedisConnection connection, String master, SentinelMasterReply reply, long count) {
-        recent.values().removeIf(one -> one.stale().hasPassed());
+        recent.values().removeIf(entry -> entry.stale().hasPassed());
         if (reply.calm()) {
             recent.remove(master);
             return send(connection, master, count);
@@ -46,7 +46,7 @@ final class SentinelReplicasQuery {
             return Future.succeededFuture(List.of());
         }
         return connection
-                .ask(RESPONSE, "SENTINEL", "REPLICAS", master)
+                .ask(RESPONSE_TIMEOUT, "SENTINEL", "REPLICAS", master)
                 .map(response ->
                         response.lists().stream().map(ReplyParser::pairs).toList())
                 .otherwise(fault -> {

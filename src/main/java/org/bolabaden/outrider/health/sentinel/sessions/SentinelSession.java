@@ -44,9 +44,9 @@ import org.jspecify.annotations.Nullable;
 final class SentinelSession {
     static final Duration CALM = Duration.ofSeconds(1);
     static final Duration URGENT = Duration.ofMillis(200);
-    private static final Duration THOROUGHLY = Duration.ofSeconds(5);
-    private static final Duration CONNECT = Duration.ofSeconds(1);
-    private static final Duration RESPONSE = Duration.ofSeconds(1);
+    private static final Duration THOROUGH_EVERY = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
     // A server that breaks the protocol is not a Sentinel and will hardly become one, so it is retried rarely.
     private static final Duration MAX_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
@@ -86,7 +86,7 @@ final class SentinelSession {
         awaitTick();
     }
 
-    ConnectionTarget place() {
+    ConnectionTarget target() {
         return target;
     }
 
@@ -121,8 +121,8 @@ final class SentinelSession {
             return;
         }
         int own = ++generation;
-        Future<RedisConnection> first = connector.dial(target, own, CONNECT);
-        Future<RedisConnection> second = connector.dial(target, own, CONNECT);
+        Future<RedisConnection> first = connector.connect(target, own, CONNECT_TIMEOUT);
+        Future<RedisConnection> second = connector.connect(target, own, CONNECT_TIMEOUT);
         Future.join(first, second).onComplete(done -> {
             if (closed || own != generation || done.failed()) {
                 first.onSuccess(RedisConnection::close);
@@ -142,7 +142,7 @@ final class SentinelSession {
         steadyFrom = Deadline.after(STEADY);
         subscribed.listen(message -> heard(own, message), why -> lost(own, why));
         asked.listen(message -> {}, why -> lost(own, why));
-        asked.ask(RESPONSE, "SENTINEL", "MYID")
+        asked.ask(RESPONSE_TIMEOUT, "SENTINEL", "MYID")
                 .onFailure(fault -> lost(own, fault))
                 .onSuccess(response -> identified(own, subscribed, response.text()));
     }
@@ -156,9 +156,9 @@ final class SentinelSession {
             return;
         }
         id = new SentinelId(name);
-        nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
+        nextPing = Deadline.after(THOROUGH_EVERY.minus(URGENT));
         subscribed
-                .ask(RESPONSE, "PSUBSCRIBE", "*")
+                .ask(RESPONSE_TIMEOUT, "PSUBSCRIBE", "*")
                 .onSuccess(response -> subscribed(own))
                 .onFailure(fault -> notSubscribed(own, fault));
     }
@@ -178,7 +178,7 @@ final class SentinelSession {
             lost(own, fault);
         } else if (own == generation) {
             subscriptionRefused = true;
-            listener.deaf(this, String.valueOf(refused.getMessage()));
+            listener.notSubscribed(this, String.valueOf(refused.getMessage()));
             ask();
         }
     }
@@ -214,7 +214,7 @@ final class SentinelSession {
         }
         boolean thorough = nextPing.hasPassed();
         if (thorough) {
-            nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
+            nextPing = Deadline.after(THOROUGH_EVERY.minus(URGENT));
             ping(generation, subscribed);
         }
         if (nextRequest.hasPassed()) {
@@ -228,7 +228,7 @@ final class SentinelSession {
 
     /** Pings the subscribed connection. A refusal also counts as a sign of life. */
     private void ping(int own, RedisConnection subscribed) {
-        subscribed.ask(RESPONSE, "PING").onFailure(fault -> {
+        subscribed.ask(RESPONSE_TIMEOUT, "PING").onFailure(fault -> {
             if (!(fault instanceof RedisErrorReplyException)) {
                 lost(own, fault);
             }
@@ -244,7 +244,9 @@ final class SentinelSession {
         RedisConnection connection = requests;
         return connection == null || id == null
                 ? Future.failedFuture("sentinel " + target.address() + " is not connected")
-                : connection.ask(RESPONSE, "SENTINEL", "FAILOVER", master).mapEmpty();
+                : connection
+                        .ask(RESPONSE_TIMEOUT, "SENTINEL", "FAILOVER", master)
+                        .mapEmpty();
     }
 
     /** Asks about every master now, or once more when the responses to the requests under way are in. */
@@ -267,7 +269,8 @@ final class SentinelSession {
         int own = generation;
         List<Future<?>> responses = new ArrayList<>();
         if (thorough) {
-            responses.add(connection.ask(RESPONSE, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
+            responses.add(
+                    connection.ask(RESPONSE_TIMEOUT, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
         }
         masters.forEach(
                 master -> responses.add(thorough ? ask(own, connection, master) : askBriefly(own, connection, master)));
@@ -293,9 +296,9 @@ final class SentinelSession {
     }
 
     private Future<?> ask(int own, RedisConnection connection, String master) {
-        Future<Reply> view = connection.ask(RESPONSE, "SENTINEL", "MASTER", master);
-        Future<Reply> address = connection.ask(RESPONSE, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
-        Future<Reply> others = connection.ask(RESPONSE, "SENTINEL", "SENTINELS", master);
+        Future<Reply> view = connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "MASTER", master);
+        Future<Reply> address = connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
+        Future<Reply> others = connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "SENTINELS", master);
         return Future.join(view, address, others).onComplete(done -> {
             if (own != generation) {
                 return;
@@ -317,7 +320,7 @@ final class SentinelSession {
      * because during a failover the view alone may name the wrong address.
      */
     private Future<?> askBriefly(int own, RedisConnection connection, String master) {
-        return connection.ask(RESPONSE, "SENTINEL", "MASTER", master).andThen(view -> {
+        return connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "MASTER", master).andThen(view -> {
             if (own != generation) {
                 return;
             }
@@ -354,7 +357,7 @@ final class SentinelSession {
         Optional<SentinelMasterReply> seen = ReplyParser.master(fields, address == null ? List.of() : address.words());
         if (seen.isEmpty() && fields.getOrDefault("ip", "?").isEmpty()) {
             useful();
-            listener.nowhere(this, master);
+            listener.unresolved(this, master);
             return;
         }
         if (seen.isEmpty()) {

@@ -43,53 +43,53 @@ final class SentinelSessions {
 
     private final RedisConnector connector;
     private final HostResolver resolver;
-    private final SentinelObservationBuffer out;
+    private final SentinelObservationBuffer buffer;
     private final InstantSource clock;
     private final EventSink events;
-    private final Map<ConnectionTarget, Member> members = new HashMap<>();
+    private final Map<ConnectionTarget, SentinelEntry> entries = new HashMap<>();
     private Map<ServiceName, TrackedService> followed = Map.of();
     private Map<ServiceName, SentinelSettings> settings = Map.of();
     private Set<ServiceName> urgent = Set.of();
-    private boolean looksAgain;
-    private final ObservableValue<List<RedisConnectionStatus>> reached = new ObservableValue<>(List.of());
-    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>>> facts =
+    private boolean reviewScheduled;
+    private final ObservableValue<List<RedisConnectionStatus>> statuses = new ObservableValue<>(List.of());
+    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>>> readiness =
             new ObservableValue<>(Map.of());
 
     /** One Sentinel, reached with one login and TLS setting. */
-    private static final class Member {
+    private static final class SentinelEntry {
         private final SentinelSession session;
-        private final Map<ServiceName, SentinelObservationSequencer> relays = new HashMap<>();
+        private final Map<ServiceName, SentinelObservationSequencer> sequencers = new HashMap<>();
         private final Map<ServiceName, Map<SentinelId, Endpoint>> others = new HashMap<>();
-        private final Map<ServiceName, SentinelFailoverReadiness> facts = new HashMap<>();
+        private final Map<ServiceName, SentinelFailoverReadiness> readiness = new HashMap<>();
         private final Map<ServiceName, String> silent = new HashMap<>();
         private final Set<ServiceName> unresolved = new HashSet<>();
-        private Instant wantedAt;
+        private Instant desiredAt;
         private Instant since;
         private boolean up;
         private boolean reportedLost;
         private boolean reportedNotSubscribed;
         private String reason = "not reached yet";
 
-        private Member(SentinelSession session, Instant now) {
+        private SentinelEntry(SentinelSession session, Instant now) {
             this.session = session;
-            this.wantedAt = now;
+            this.desiredAt = now;
             this.since = now;
         }
 
         private SentinelsToConnectTo.Witness witness() {
-            return new SentinelsToConnectTo.Witness(session.place().address(), session.id(), others);
+            return new SentinelsToConnectTo.Witness(session.target().address(), session.id(), others);
         }
     }
 
     SentinelSessions(
             RedisConnector connector,
             HostResolver resolver,
-            SentinelObservationBuffer out,
+            SentinelObservationBuffer buffer,
             InstantSource clock,
             EventSink events) {
         this.connector = connector;
         this.resolver = resolver;
-        this.out = out;
+        this.buffer = buffer;
         this.clock = clock;
         this.events = events;
     }
@@ -99,17 +99,17 @@ final class SentinelSessions {
      *
      * @param soon the services whose primary may change soon
      */
-    void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> soon) {
+    void follow(Collection<SinglePrimaryService> services, Set<ServiceName> soon) {
         Map<ServiceName, TrackedService> next = new HashMap<>();
-        Map<ServiceName, SentinelSettings> how = new HashMap<>();
-        for (SinglePrimaryService service : watches) {
+        Map<ServiceName, SentinelSettings> nextSettings = new HashMap<>();
+        for (SinglePrimaryService service : services) {
             if (service.source() instanceof PrimaryDetectionMethod.Sentinels sentinels) {
                 next.put(service.service(), TrackedService.of(service, sentinels.settings()));
-                how.put(service.service(), sentinels.settings());
+                nextSettings.put(service.service(), sentinels.settings());
             }
         }
         followed = next;
-        settings = how;
+        settings = nextSettings;
         urgent = Set.copyOf(soon);
         arrange();
     }
@@ -118,25 +118,25 @@ final class SentinelSessions {
     private void arrange() {
         Instant now = clock.instant();
         Map<ConnectionTarget, Set<ServiceName>> desired = new SentinelsToConnectTo(
-                        members.values().stream().map(Member::witness).toList())
+                        entries.values().stream().map(SentinelEntry::witness).toList())
                 .of(settings);
         desired.forEach((target, services) -> {
-            Member member = members.get(target);
-            if (member == null) {
-                member = new Member(new SentinelSession(target, connector, this), now);
-                members.put(target, member);
-                member.session.connect();
+            SentinelEntry entry = entries.get(target);
+            if (entry == null) {
+                entry = new SentinelEntry(new SentinelSession(target, connector, this), now);
+                entries.put(target, entry);
+                entry.session.connect();
             }
-            member.wantedAt = now;
+            entry.desiredAt = now;
         });
-        for (Member member : List.copyOf(members.values())) {
-            Set<ServiceName> services = desired.get(member.session.place());
+        for (SentinelEntry entry : List.copyOf(entries.values())) {
+            Set<ServiceName> services = desired.get(entry.session.target());
             if (services != null) {
-                assign(member, services);
-            } else if (now.isAfter(member.wantedAt.plus(KEPT)) || !stillFollowed(member)) {
-                members.remove(member.session.place());
-                member.relays.values().forEach(relay -> relay.lost(now));
-                member.session.close();
+                assign(entry, services);
+            } else if (now.isAfter(entry.desiredAt.plus(KEPT)) || !stillFollowed(entry)) {
+                entries.remove(entry.session.target());
+                entry.sequencers.values().forEach(sequencer -> sequencer.lost(now));
+                entry.session.close();
             } else {
                 later();
             }
@@ -146,57 +146,57 @@ final class SentinelSessions {
 
     /** Schedules another review of the Sentinel connections, which closes those that are still unneeded by then. */
     private void later() {
-        if (!looksAgain) {
-            looksAgain = true;
+        if (!reviewScheduled) {
+            reviewScheduled = true;
             connector.vertx().setTimer(KEPT.toMillis() + 1, fired -> {
-                looksAgain = false;
+                reviewScheduled = false;
                 arrange();
             });
         }
     }
 
-    private boolean stillFollowed(Member member) {
-        return member.relays.keySet().stream().anyMatch(settings::containsKey);
+    private boolean stillFollowed(SentinelEntry entry) {
+        return entry.sequencers.keySet().stream().anyMatch(settings::containsKey);
     }
 
-    private void assign(Member member, Set<ServiceName> services) {
+    private void assign(SentinelEntry entry, Set<ServiceName> services) {
         Instant now = clock.instant();
-        member.relays.keySet().stream()
+        entry.sequencers.keySet().stream()
                 .filter(service -> !services.contains(service))
                 .toList()
                 .forEach(service -> {
-                    Optional.ofNullable(member.relays.remove(service)).ifPresent(relay -> relay.lost(now));
-                    member.others.remove(service);
-                    member.facts.remove(service);
-                    member.silent.remove(service);
-                    member.unresolved.remove(service);
+                    Optional.ofNullable(entry.sequencers.remove(service)).ifPresent(sequencer -> sequencer.lost(now));
+                    entry.others.remove(service);
+                    entry.readiness.remove(service);
+                    entry.silent.remove(service);
+                    entry.unresolved.remove(service);
                 });
-        services.forEach(service -> member.relays.computeIfAbsent(
+        services.forEach(service -> entry.sequencers.computeIfAbsent(
                 service,
                 name -> new SentinelObservationSequencer(
-                        member.session.place().address(),
-                        observation -> out.offer(new SentinelObservationMessage(name, observation)))));
-        member.session.about(
+                        entry.session.target().address(),
+                        observation -> buffer.offer(new SentinelObservationMessage(name, observation)))));
+        entry.session.about(
                 services.stream()
                         .map(followed::get)
                         .flatMap(Stream::ofNullable)
                         .map(TrackedService::master)
                         .collect(Collectors.toSet()),
                 services.stream().filter(urgent::contains).collect(Collectors.toSet()));
-        member.relays.values().forEach(SentinelObservationSequencer::settled);
+        entry.sequencers.values().forEach(SentinelObservationSequencer::settled);
     }
 
     /** Records that the Sentinel is subscribed to, has given its id, and answers. */
     void up(SentinelSession session, SentinelId id) {
-        of(session).ifPresent(member -> {
+        of(session).ifPresent(entry -> {
             Instant now = clock.instant();
-            member.up = true;
-            member.since = now;
-            member.reason = "";
-            if (member.reportedLost) {
-                member.reportedLost = false;
+            entry.up = true;
+            entry.since = now;
+            entry.reason = "";
+            if (entry.reportedLost) {
+                entry.reportedLost = false;
                 events.emit(Event.info("sentinel_found")
-                        .backend(session.place().address())
+                        .backend(session.target().address())
                         .change("lost", "up")
                         .reason("it answers again"));
             }
@@ -208,10 +208,10 @@ final class SentinelSessions {
      * Passes on a Sentinel's view of a master and the other Sentinels that it knows, with its spelling of addresses.
      */
     void viewed(SentinelSession session, String master, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
-        of(session).ifPresent(member -> {
+        of(session).ifPresent(entry -> {
             boolean room = true;
-            for (ServiceName service : concerned(member, master)) {
-                room &= viewed(member, service, reply, others);
+            for (ServiceName service : concerned(entry, master)) {
+                room &= viewed(entry, service, reply, others);
             }
             if (!room) {
                 session.ask();
@@ -220,41 +220,41 @@ final class SentinelSessions {
     }
 
     private boolean viewed(
-            Member member, ServiceName service, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
-        Optional<SentinelId> id = member.session.id();
+            SentinelEntry entry, ServiceName service, SentinelMasterReply reply, Map<SentinelId, Endpoint> others) {
+        Optional<SentinelId> id = entry.session.id();
         TrackedService tracked = followed.get(service);
-        SentinelObservationSequencer relay = member.relays.get(service);
-        if (id.isEmpty() || tracked == null || relay == null) {
+        SentinelObservationSequencer sequencer = entry.sequencers.get(service);
+        if (id.isEmpty() || tracked == null || sequencer == null) {
             return true;
         }
         Map<SentinelId, Endpoint> known = new HashMap<>();
         others.forEach((other, address) -> known.put(other, resolver.canonical(address, tracked.sentinels())));
-        member.silent.remove(service);
-        member.unresolved.remove(service);
-        if (!known.equals(member.others.put(service, known))) {
+        entry.silent.remove(service);
+        entry.unresolved.remove(service);
+        if (!known.equals(entry.others.put(service, known))) {
             // This Sentinel's list of other Sentinels has changed, so work out again which ones to connect to.
             connector.vertx().runOnContext(later -> arrange());
         }
-        return relay.viewed(clock.instant(), id.get(), tracked.canonical(reply, resolver), known);
+        return sequencer.viewed(clock.instant(), id.get(), tracked.canonical(reply, resolver), known);
     }
 
     /** Records what the Sentinel says about its readiness to replace that master. */
     void learned(SentinelSession session, String master, SentinelFailoverReadiness readiness) {
-        of(session).ifPresent(member -> {
-            for (ServiceName service : concerned(member, master)) {
+        of(session).ifPresent(entry -> {
+            for (ServiceName service : concerned(entry, master)) {
                 Optional.ofNullable(followed.get(service))
-                        .ifPresent(tracked -> member.facts.put(service, readiness.canonical(tracked, resolver)));
+                        .ifPresent(tracked -> entry.readiness.put(service, readiness.canonical(tracked, resolver)));
             }
             publishStatus();
         });
     }
 
     /** Warns once that the login may ask the Sentinel but not subscribe, so that its events are missed. */
-    void deaf(SentinelSession session, String why) {
-        of(session).filter(member -> !member.reportedNotSubscribed).ifPresent(member -> {
-            member.reportedNotSubscribed = true;
+    void notSubscribed(SentinelSession session, String why) {
+        of(session).filter(entry -> !entry.reportedNotSubscribed).ifPresent(entry -> {
+            entry.reportedNotSubscribed = true;
             events.emit(Event.warn("sentinel_not_subscribed")
-                    .backend(session.place().address())
+                    .backend(session.target().address())
                     .reason(why
                             + "; Outrider polls this Sentinel every second instead,"
                             + " so a failover is noticed later: give Outrider's user"
@@ -263,12 +263,12 @@ final class SentinelSessions {
     }
 
     /** Warns that the Sentinel cannot resolve its primary's name. Its previous view stays in force. */
-    void nowhere(SentinelSession session, String master) {
+    void unresolved(SentinelSession session, String master) {
         of(session)
-                .ifPresent(member -> concerned(member, master).stream()
-                        .filter(member.unresolved::add)
+                .ifPresent(entry -> concerned(entry, master).stream()
+                        .filter(entry.unresolved::add)
                         .forEach(service -> events.emit(Event.warn("sentinel_primary_unresolved")
-                                .backend(session.place().address())
+                                .backend(session.target().address())
                                 .service(service.value())
                                 .reason("this Sentinel cannot resolve its primary's name: look at that machine's name"
                                         + " server, or set 'sentinel announce-hostnames yes'"))));
@@ -276,14 +276,15 @@ final class SentinelSessions {
 
     /** Records that the Sentinel monitors no master of that name. */
     void unknown(SentinelSession session, String master) {
-        of(session).ifPresent(member -> {
-            for (ServiceName service : concerned(member, master)) {
-                member.facts.remove(service);
-                if (member.silent.put(service, "it monitors no master called " + master) == null) {
+        of(session).ifPresent(entry -> {
+            for (ServiceName service : concerned(entry, master)) {
+                entry.readiness.remove(service);
+                if (entry.silent.put(service, "it monitors no master called " + master) == null) {
                     publishStatus();
                 }
-                Optional.ofNullable(member.relays.get(service)).ifPresent(relay -> relay.lost(clock.instant()));
-                member.others.remove(service);
+                Optional.ofNullable(entry.sequencers.get(service))
+                        .ifPresent(sequencer -> sequencer.lost(clock.instant()));
+                entry.others.remove(service);
             }
         });
     }
@@ -294,48 +295,48 @@ final class SentinelSessions {
             return;
         }
         of(session)
-                .ifPresent(member -> member.relays.forEach((service, relay) -> {
+                .ifPresent(entry -> entry.sequencers.forEach((service, sequencer) -> {
                     TrackedService tracked = followed.get(service);
-                    if (tracked != null && !member.silent.containsKey(service) && tracked.concerns(event)) {
-                        relay.heard(clock.instant(), id.get(), tracked.canonical(event, resolver));
+                    if (tracked != null && !entry.silent.containsKey(service) && tracked.concerns(event)) {
+                        sequencer.heard(clock.instant(), id.get(), tracked.canonical(event, resolver));
                     }
                 }));
     }
 
     /** Records that the connection to the Sentinel was lost, or could not be made. */
     void down(SentinelSession session, String why) {
-        of(session).ifPresent(member -> {
+        of(session).ifPresent(entry -> {
             Instant now = clock.instant();
-            if (member.up) {
-                member.up = false;
-                member.since = now;
+            if (entry.up) {
+                entry.up = false;
+                entry.since = now;
             }
-            boolean toTell = !member.reportedLost
-                    && (!member.reason.equals("not reached yet") || now.isAfter(member.since.plus(START)));
-            if (toTell) {
-                member.reportedLost = true;
+            boolean shouldReport = !entry.reportedLost
+                    && (!entry.reason.equals("not reached yet") || now.isAfter(entry.since.plus(START)));
+            if (shouldReport) {
+                entry.reportedLost = true;
                 events.emit(Event.warn("sentinel_lost")
-                        .backend(session.place().address())
+                        .backend(session.target().address())
                         .change("up", "lost")
                         .reason(why));
             }
-            if (member.reportedLost) {
-                member.reason = why;
+            if (entry.reportedLost) {
+                entry.reason = why;
             }
-            member.others.clear();
-            member.facts.clear();
-            member.relays.values().forEach(relay -> relay.lost(now));
+            entry.others.clear();
+            entry.readiness.clear();
+            entry.sequencers.values().forEach(sequencer -> sequencer.lost(now));
             publishStatus();
         });
     }
 
-    private Optional<Member> of(SentinelSession session) {
-        return Optional.ofNullable(members.get(session.place())).filter(member -> member.session == session);
+    private Optional<SentinelEntry> of(SentinelSession session) {
+        return Optional.ofNullable(entries.get(session.target())).filter(entry -> entry.session == session);
     }
 
-    private List<ServiceName> concerned(Member member, String master) {
+    private List<ServiceName> concerned(SentinelEntry entry, String master) {
         List<ServiceName> services = new ArrayList<>(1);
-        for (ServiceName service : member.relays.keySet()) {
+        for (ServiceName service : entry.sequencers.keySet()) {
             TrackedService tracked = followed.get(service);
             if (tracked != null && tracked.master().equals(master)) {
                 services.add(service);
@@ -346,22 +347,22 @@ final class SentinelSessions {
 
     private void publishStatus() {
         List<RedisConnectionStatus> all = new ArrayList<>();
-        Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>> said = new HashMap<>();
-        members.values().forEach(member -> {
-            member.facts.forEach((service, one) -> said.computeIfAbsent(service, _ -> new HashMap<>())
-                    .put(member.session.place().address(), one));
-            Optional<String> wrong =
-                    member.up ? member.silent.values().stream().findFirst() : Optional.of(member.reason);
+        Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>> byService = new HashMap<>();
+        entries.values().forEach(entry -> {
+            entry.readiness.forEach((service, reported) -> byService
+                    .computeIfAbsent(service, _ -> new HashMap<>())
+                    .put(entry.session.target().address(), reported));
+            Optional<String> wrong = entry.up ? entry.silent.values().stream().findFirst() : Optional.of(entry.reason);
             all.add(new RedisConnectionStatus(
-                    member.session.place().address(),
-                    member.relays.keySet(),
-                    member.up,
-                    member.since,
-                    member.session.id(),
+                    entry.session.target().address(),
+                    entry.sequencers.keySet(),
+                    entry.up,
+                    entry.since,
+                    entry.session.id(),
                     wrong));
         });
-        reached.set(List.copyOf(all));
-        facts.set(said);
+        statuses.set(List.copyOf(all));
+        readiness.set(byService);
     }
 
     /**
@@ -373,26 +374,26 @@ final class SentinelSessions {
             return Future.failedFuture("no sentinels are configured for " + service);
         }
         Future<Void> done = Future.failedFuture("no sentinel of " + service + " is connected");
-        for (Member member : members.values()) {
-            if (member.up && member.relays.containsKey(service)) {
-                done = done.recover(refused -> member.session.failover(tracked.master()));
+        for (SentinelEntry entry : entries.values()) {
+            if (entry.up && entry.sequencers.containsKey(service)) {
+                done = done.recover(refused -> entry.session.failover(tracked.master()));
             }
         }
         return done;
     }
 
     /** Returns the state of the connection to each Sentinel. Any thread may call it. */
-    List<RedisConnectionStatus> reached() {
-        return reached.get();
+    List<RedisConnectionStatus> statuses() {
+        return statuses.get();
     }
 
     /** Returns what each connected Sentinel has said about the service's master. Any thread may call it. */
-    Map<Endpoint, SentinelFailoverReadiness> facts(ServiceName service) {
-        return facts.get().getOrDefault(service, Map.of());
+    Map<Endpoint, SentinelFailoverReadiness> readiness(ServiceName service) {
+        return readiness.get().getOrDefault(service, Map.of());
     }
 
     void close() {
-        members.values().forEach(member -> member.session.close());
-        members.clear();
+        entries.values().forEach(entry -> entry.session.close());
+        entries.clear();
     }
 }

@@ -32,13 +32,16 @@ record SentinelsToConnectTo(List<Witness> witnesses) {
     /** Returns each Sentinel to connect to, with the services that it is asked about. */
     Map<ConnectionTarget, Set<ServiceName>> of(Map<ServiceName, SentinelSettings> settings) {
         Map<ConnectionTarget, Set<ServiceName>> desired = new LinkedHashMap<>();
-        settings.forEach((service, how) -> Stream.concat(how.sentinels().stream(), discovered(service, how).stream())
+        settings.forEach((service, sentinelSettings) -> Stream.concat(
+                        sentinelSettings.sentinels().stream(), discovered(service, sentinelSettings).stream())
                 // Most Sentinels need no login, so Redis' own password is sent only if one asks for it.
                 .map(address -> new ConnectionTarget(
                         address,
-                        how.login(),
-                        how.sentinelTls(),
-                        how.login().equals(how.redis()) ? LoginUse.WHEN_ASKED : LoginUse.WHERE_TAKEN))
+                        sentinelSettings.login(),
+                        sentinelSettings.sentinelTls(),
+                        sentinelSettings.login().equals(sentinelSettings.redis())
+                                ? LoginUse.WHEN_ASKED
+                                : LoginUse.WHERE_TAKEN))
                 .forEach(target -> desired.computeIfAbsent(target, fresh -> new LinkedHashSet<>())
                         .add(service)));
         return desired;
@@ -48,20 +51,21 @@ record SentinelsToConnectTo(List<Witness> witnesses) {
      * Returns the Sentinels that more than half of the configured ones know, so that a single rogue Sentinel cannot
      * make us connect anywhere.
      */
-    private Set<Endpoint> discovered(ServiceName service, SentinelSettings how) {
+    private Set<Endpoint> discovered(ServiceName service, SentinelSettings sentinelSettings) {
         Map<Map.Entry<SentinelId, Endpoint>, Integer> reports = new HashMap<>();
         for (Witness witness : witnesses) {
-            if (how.sentinels().contains(witness.address())) {
+            if (sentinelSettings.sentinels().contains(witness.address())) {
                 witness.others()
                         .getOrDefault(service, Map.of())
                         .forEach((id, address) -> reports.merge(Map.entry(id, address), 1, Integer::sum));
             }
         }
-        Set<SentinelId> configured = heard(how);
+        Set<SentinelId> configured = heard(sentinelSettings);
         Set<Endpoint> found = new LinkedHashSet<>();
         reports.forEach((other, count) -> {
-            boolean confirmed = count > how.sentinels().size() / 2;
-            boolean ours = how.sentinels().contains(other.getValue()) || configured.contains(other.getKey());
+            boolean confirmed = count > sentinelSettings.sentinels().size() / 2;
+            boolean ours =
+                    sentinelSettings.sentinels().contains(other.getValue()) || configured.contains(other.getKey());
             if (confirmed && !ours && found.size() < MAX_DISCOVERED) {
                 found.add(other.getValue());
             }
@@ -69,9 +73,9 @@ record SentinelsToConnectTo(List<Witness> witnesses) {
         return found;
     }
 
-    private Set<SentinelId> heard(SentinelSettings how) {
+    private Set<SentinelId> heard(SentinelSettings sentinelSettings) {
         return witnesses.stream()
-                .filter(witness -> how.sentinels().contains(witness.address()))
+                .filter(witness -> sentinelSettings.sentinels().contains(witness.address()))
                 .flatMap(witness -> witness.id().stream())
                 .collect(Collectors.toSet());
     }

@@ -51,11 +51,11 @@ public class PeerAuthentication {
      * A peer that was admitted.
      *
      * @param nonce the nonce for the peer's next request; empty if no token is configured
-     * @param asked the request by which the peer proved that it knows the token; empty if it presented the token itself
-     *     or needed none
+     * @param proven the request by which the peer proved that it knows the token; empty if it presented the token
+     *     itself or needed none
      */
-    public record Visitor(Optional<String> nonce, Optional<Proven> asked) {
-        private static final Visitor ANYBODY = new Visitor(Optional.empty(), Optional.empty());
+    public record Client(Optional<String> nonce, Optional<Proven> proven) {
+        private static final Client ANONYMOUS = new Client(Optional.empty(), Optional.empty());
 
         /**
          * Checks that the peer's request is addressed to this node. Otherwise an attacker may have relayed it here.
@@ -63,7 +63,7 @@ public class PeerAuthentication {
          * @throws ForbiddenException when it is addressed to another node
          */
         public void requireMeans(NodeName self) {
-            asked.map(proven -> new NodeName(proven.nonces().node()))
+            proven.map(request -> new NodeName(request.nonces().node()))
                     .filter(meant -> !meant.couldBe(self))
                     .ifPresent(meant -> {
                         throw new ForbiddenException("this is the sidecar of " + self + ", not of " + meant
@@ -78,7 +78,7 @@ public class PeerAuthentication {
         public Optional<String> proof(int status, String tag, String body) {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             return nonce.map(next -> new AuthenticationInfoHeader(
-                            next, asked.map(proven -> proven.key().proofOf(proven.nonces(), status, tag, bytes)))
+                            next, proven.map(request -> request.key().proofOf(request.nonces(), status, tag, bytes)))
                     .header());
         }
     }
@@ -92,15 +92,15 @@ public class PeerAuthentication {
      *
      * @throws NotAuthorizedException when a token is configured and the request does not show that its sender knows it
      */
-    public Visitor admit(HttpServerRequest request) {
+    public Client admit(HttpServerRequest request) {
         if (CallerResolver.isOperator(request)) {
-            return Visitor.ANYBODY;
+            return Client.ANONYMOUS;
         }
         return stages.settings()
                 .peers()
                 .tokenFile()
                 .map(file -> admit(file, request))
-                .orElse(Visitor.ANYBODY);
+                .orElse(Client.ANONYMOUS);
     }
 
     /**
@@ -133,7 +133,7 @@ public class PeerAuthentication {
                                 request.getHeader(PeerRequestSender.HEADER), CallerResolver.address(request)));
     }
 
-    private Visitor admit(Path file, HttpServerRequest request) {
+    private Client admit(Path file, HttpServerRequest request) {
         PeerToken.Loaded known = read(file);
         Optional<PeerRequestNonces.Signed> signed = PeerRequestNonces.read(request.getHeader("Authorization"));
         return signed.isPresent() ? byProof(signed.get(), known.key(), request) : byToken(file, known.key(), request);
@@ -148,22 +148,22 @@ public class PeerAuthentication {
         }
     }
 
-    private Visitor byProof(PeerRequestNonces.Signed signed, PeerHmacKey key, HttpServerRequest request) {
-        PeerRequestNonces question = signed.nonces();
-        if (!PeerHmacKey.isSame(key.proofOf(question), signed.proof())) {
+    private Client byProof(PeerRequestNonces.Signed signed, PeerHmacKey key, HttpServerRequest request) {
+        PeerRequestNonces requestNonces = signed.nonces();
+        if (!PeerHmacKey.isSame(key.proofOf(requestNonces), signed.proof())) {
             if (tokens.isOneTooMany(request)) {
                 throw new TooManyWrongTokensException(CallerResolver.address(request), true);
             }
             throw unknown();
         }
         connections.proven(request);
-        if (!nonces.take(question)) {
+        if (!nonces.take(requestNonces)) {
             throw unknown();
         }
-        return new Visitor(Optional.of(nonces.current()), Optional.of(new Proven(question, key)));
+        return new Client(Optional.of(nonces.current()), Optional.of(new Proven(requestNonces, key)));
     }
 
-    private Visitor byToken(Path file, PeerHmacKey key, HttpServerRequest request) {
+    private Client byToken(Path file, PeerHmacKey key, HttpServerRequest request) {
         try {
             tokens.require(file, request, UNREADABLE, REMEDY);
         } catch (NotAuthorizedException without) {
@@ -177,7 +177,7 @@ public class PeerAuthentication {
                             key,
                             stages.settings().peers().interval());
         }
-        return new Visitor(Optional.of(nonces.current()), Optional.empty());
+        return new Client(Optional.of(nonces.current()), Optional.empty());
     }
 
     private NotAuthorizedException unknown() {

@@ -75,7 +75,7 @@ public class ReadAccess {
     public void decide(RoutingContext context, Runnable allowed, Consumer<Refusal> refused) {
         HttpServerRequest request = context.request();
         NodeSettings.Api api = stages.settings().api();
-        if (api.readTokenFile().isEmpty() || CallerResolver.isOperator(request) || hasGuard(context)) {
+        if (api.readTokenFile().isEmpty() || CallerResolver.isOperator(request) || hasOwnAccessControl(context)) {
             allowed.run();
             return;
         }
@@ -103,7 +103,7 @@ public class ReadAccess {
      * Returns whether the route has its own access check. Both the raw and the normalised path must match, so that no
      * other route can be disguised as one.
      */
-    private static boolean hasGuard(RoutingContext context) {
+    private static boolean hasOwnAccessControl(RoutingContext context) {
         HttpServerRequest request = context.request();
         boolean change = CHANGES.contains(request.method());
         return Stream.of(context.normalizedPath(), String.valueOf(request.path()))
@@ -134,7 +134,8 @@ public class ReadAccess {
                     "the sidecar cannot read a token file set under 'api:', so it refuses this request:"
                             + " look at its log"));
         } else if (tokens.isOneTooMany(request)) {
-            // The refusal is delayed by a timer, so that a guessing client gets one response a second on each connection
+            // The refusal is delayed by a timer, so that a guessing client gets one response a second on each
+            // connection
             // and blocks no thread.
             vertx.setTimer(
                     TooManyWrongTokensException.PAUSE.toMillis(),

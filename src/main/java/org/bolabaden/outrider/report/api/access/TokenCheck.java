@@ -20,13 +20,13 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  */
 @ApplicationScoped
 class TokenCheck {
-    private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
+    private static final Duration REPORT_AGAIN = Duration.ofMinutes(1);
     private static final int MAX_TOKEN = 4_096;
 
     private final Stages stages;
     private final ConnectionTimeouts connections;
     private final WrongTokenRateLimit attempts = new WrongTokenRateLimit();
-    private Instant unreadableTold = Instant.EPOCH;
+    private Instant unreadableReportedAt = Instant.EPOCH;
 
     TokenCheck(Stages stages, ConnectionTimeouts connections) {
         this.stages = stages;
@@ -91,8 +91,8 @@ class TokenCheck {
     /** Emits an event that a token file cannot be read, at most once a minute. */
     synchronized void unreadable(IOException why) {
         Instant now = Instant.now();
-        if (now.isAfter(unreadableTold.plus(TELL_AGAIN))) {
-            unreadableTold = now;
+        if (now.isAfter(unreadableReportedAt.plus(REPORT_AGAIN))) {
+            unreadableReportedAt = now;
             stages.events().emit(Event.warn("token_unreadable").reason(String.valueOf(why.getMessage())));
         }
     }

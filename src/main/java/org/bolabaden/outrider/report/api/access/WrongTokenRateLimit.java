@@ -10,12 +10,12 @@ import org.bolabaden.outrider.report.api.connections.ClientSubnet;
  * Limits wrong tokens per address: sixty at once, and one more every second. A client beyond that gets a delayed
  * refusal that says so. A sidecar with the wrong peer token polls every two seconds, and never reaches the limit.
  *
- * <p>Only the last {@value #MAX} addresses are remembered. IPv6 addresses are grouped by their first 64 bits, which
- * identify a site. The caller supplies the time.
+ * <p>Only the last {@value #MAX_ADDRESSES} addresses are remembered. IPv6 addresses are grouped by their first 64 bits,
+ * which identify a site. The caller supplies the time.
  */
 final class WrongTokenRateLimit {
     static final int AT_ONCE = 60;
-    static final int MAX = 1_024;
+    static final int MAX_ADDRESSES = 1_024;
     private static final Duration REFILL = Duration.ofSeconds(1);
     private static final Duration WHOLE = REFILL.multipliedBy(AT_ONCE);
 
@@ -42,7 +42,7 @@ final class WrongTokenRateLimit {
         Instant from = full.isBefore(now) ? now : full;
         Instant next = from.plus(REFILL);
         fullAt.put(site, next.isAfter(latest) ? latest : next);
-        if (fullAt.size() > MAX) {
+        if (fullAt.size() > MAX_ADDRESSES) {
             fullAt.remove(fullAt.keySet().iterator().next());
         }
         return !before && isExhausted(address, now);

@@ -31,11 +31,11 @@ public final class AgentCheckReply {
      * @return empty if there is no reply; HAProxy then leaves its server as it is
      */
     public static Optional<String> to(String request, NodeName self, Plan plan, Drains drains, Drains legacyDrains) {
-        String asked = request.strip();
-        if (asked.indexOf('/') >= 0) {
+        String target = request.strip();
+        if (target.indexOf('/') >= 0) {
             return plan.services().values().stream()
                     .flatMap(service -> service.servers().stream()
-                            .filter(server -> server.backend().id().toString().equalsIgnoreCase(asked))
+                            .filter(server -> server.backend().id().toString().equalsIgnoreCase(target))
                             .map(server -> of(
                                     server,
                                     legacyDrains
@@ -43,7 +43,7 @@ public final class AgentCheckReply {
                                             .isPresent())))
                     .findFirst();
         }
-        String node = asked.isEmpty() ? self.value() : asked;
+        String node = target.isEmpty() ? self.value() : target;
         boolean known = node.equalsIgnoreCase(self.value()) || servers(plan).anyMatch(server -> isOn(server, node));
         return known
                 ? Optional.of(isDrained(node, drains) ? up(0, false) : up(WHOLE, isDrained(node, legacyDrains)))

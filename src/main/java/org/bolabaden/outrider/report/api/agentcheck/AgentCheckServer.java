@@ -36,7 +36,7 @@ public final class AgentCheckServer implements AutoCloseable {
                 stages.settings().stateDir(), stages.drains().inForce());
         this.server = vertx.createNetServer(
                         new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
-                .connectHandler(this::asked);
+                .connectHandler(this::accept);
     }
 
     /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
@@ -51,21 +51,21 @@ public final class AgentCheckServer implements AutoCloseable {
         return check;
     }
 
-    private void asked(NetSocket socket) {
+    private void accept(NetSocket socket) {
         Buffer request = Buffer.buffer();
-        long silence = vertx.setTimer(REQUEST_MILLIS, none -> answer(socket, request));
+        long silence = vertx.setTimer(REQUEST_MILLIS, none -> respond(socket, request));
         socket.exceptionHandler(gone -> vertx.cancelTimer(silence));
         socket.closeHandler(gone -> vertx.cancelTimer(silence));
         socket.handler(part -> {
             request.appendBuffer(part, 0, Math.min(part.length(), MAX_REQUEST - request.length()));
             boolean whole = request.toString(StandardCharsets.UTF_8).indexOf('\n') >= 0;
             if ((whole || request.length() >= MAX_REQUEST) && vertx.cancelTimer(silence)) {
-                answer(socket, request);
+                respond(socket, request);
             }
         });
     }
 
-    private void answer(NetSocket socket, Buffer request) {
+    private void respond(NetSocket socket, Buffer request) {
         Drains drains = stages.drains().inForce();
         AgentCheckReply.to(
                         request.toString(StandardCharsets.UTF_8),
@@ -73,7 +73,7 @@ public final class AgentCheckServer implements AutoCloseable {
                         stages.plan(),
                         drains,
                         earlier.over(drains, Instant.now()))
-                .ifPresentOrElse(words -> socket.write(words).onComplete(done -> socket.close()), () -> socket.close());
+                .ifPresentOrElse(reply -> socket.write(reply).onComplete(done -> socket.close()), () -> socket.close());
     }
 
     @Override

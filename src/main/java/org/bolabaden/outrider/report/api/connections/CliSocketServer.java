@@ -12,7 +12,7 @@ public final class CliSocketServer {
     private static final long MAX_END_MILLIS = 500;
 
     private final UnixSocketServer server;
-    private final ConnectionCountLimit arrivals = new ConnectionCountLimit();
+    private final ConnectionCountLimit connectionLimit = new ConnectionCountLimit();
     private Optional<SocketFile> file = Optional.empty();
     private Optional<Channel> listening = Optional.empty();
 
@@ -27,7 +27,7 @@ public final class CliSocketServer {
      */
     public void listen(Path path) throws IOException {
         SocketFile made = SocketFile.listen(path);
-        ChannelFuture registered = server.accept(made.channel(), path, arrivals::admit);
+        ChannelFuture registered = server.accept(made.channel(), path, connectionLimit::admit);
         if (!registered.isSuccess()) {
             // Remove the socket, or commands would connect to one on which no server answers.
             made.close();

@@ -11,17 +11,18 @@ import java.util.Optional;
  */
 public final class ConnectionCountLimit {
     /** The maximum number of connections in total. */
-    static final int MAX = 1_024;
+    static final int MAX_CONNECTIONS = 1_024;
     /**
      * The maximum number of connections from one address. A reverse proxy needs several, and a status page with an
      * event stream two.
      */
-    static final int MAX_OF_ONE = 128;
+    static final int MAX_PER_ADDRESS = 128;
 
     private static final AttributeKey<ConnectionCountLimit> COUNTED =
             AttributeKey.valueOf(ConnectionCountLimit.class, "COUNTED");
 
-    private final ConnectionEvictionPolicy<Channel> slots = new ConnectionEvictionPolicy<>(MAX, MAX_OF_ONE);
+    private final ConnectionEvictionPolicy<Channel> slots =
+            new ConnectionEvictionPolicy<>(MAX_CONNECTIONS, MAX_PER_ADDRESS);
 
     /**
      * Counts a connection until it closes, and closes the one that it evicts. Returns false if the new connection

@@ -19,16 +19,16 @@ import java.util.stream.Stream;
  */
 final class ConnectionEvictionPolicy<C> {
     private final int max;
-    private final int maxOfOne;
+    private final int maxPerAddress;
     // The unauthenticated connections, in their order of arrival.
     private final Map<C, Origin> unproven = new LinkedHashMap<>();
     private final Map<C, Origin> proven = new HashMap<>();
 
     private record Origin(String address, String site) {}
 
-    ConnectionEvictionPolicy(int max, int maxOfOne) {
+    ConnectionEvictionPolicy(int max, int maxPerAddress) {
         this.max = max;
-        this.maxOfOne = maxOfOne;
+        this.maxPerAddress = maxPerAddress;
     }
 
     /**
@@ -40,11 +40,11 @@ final class ConnectionEvictionPolicy<C> {
         Origin origin = new Origin(address, ClientSubnet.of(address));
         unproven.put(newcomer, origin);
         Optional<C> evicted = Optional.empty();
-        if (all().filter(one -> one.address().equals(address)).count() > maxOfOne) {
-            evicted = oldest(one -> one.address().equals(address));
+        if (all().filter(other -> other.address().equals(address)).count() > maxPerAddress) {
+            evicted = oldest(other -> other.address().equals(address));
         } else if (all().count() > max) {
             String noisy = noisiest();
-            evicted = oldest(one -> one.site().equals(noisy));
+            evicted = oldest(other -> other.site().equals(noisy));
         }
         evicted.ifPresent(unproven::remove);
         return evicted;
@@ -64,7 +64,7 @@ final class ConnectionEvictionPolicy<C> {
     /** Returns the site with the most unauthenticated connections. In a tie, the one that came first is chosen. */
     private String noisiest() {
         Map<String, Integer> counts = new LinkedHashMap<>();
-        unproven.values().forEach(one -> counts.merge(one.site(), 1, Integer::sum));
+        unproven.values().forEach(other -> counts.merge(other.site(), 1, Integer::sum));
         String noisiest = "";
         int count = 0;
         for (Map.Entry<String, Integer> site : counts.entrySet()) {

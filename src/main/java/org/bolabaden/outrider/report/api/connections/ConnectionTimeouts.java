@@ -31,18 +31,18 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ConnectionTimeouts {
     /** The time limit from a new connection to the end of its first request's headers. */
-    static final Duration FIRST = Duration.ofSeconds(10);
+    static final Duration FIRST_REQUEST_TIMEOUT = Duration.ofSeconds(10);
     /**
      * The time limit from the end of a request to the end of the next one's headers. Peers poll at least once a minute.
      */
-    static final Duration NEXT = Duration.ofSeconds(75);
+    static final Duration NEXT_REQUEST_TIMEOUT = Duration.ofSeconds(75);
     /** The time limit for receiving a request's body, which is only a line or two. */
-    static final Duration BODY = Duration.ofSeconds(10);
+    static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
     /**
      * The time limit for a response. A reload takes up to a minute, and a client that has not read the response by this
      * time does not want it.
      */
-    static final Duration RESPONSE = Duration.ofMinutes(3);
+    static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(3);
 
     /** The limit on the unsent bytes of all responses together: a quarter of the heap on the JVM. */
     static final long MAX_UNSENT = 16L << 20;
@@ -50,20 +50,20 @@ public class ConnectionTimeouts {
      * The unsent bytes of one response at which its writer has to wait: a scrape of about 10,000 backends. The total
      * exceeds {@link #MAX_UNSENT} before all {@link GetRequestConcurrencyLimit#AT_ONCE} writers wait.
      */
-    static final int MAX_UNSENT_OF_ONE = 8 << 20;
+    static final int MAX_UNSENT_PER_RESPONSE = 8 << 20;
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     // The pause while only peers ask. It is shorter than every time limit.
-    private static final Duration IDLE_LOOK = Duration.ofSeconds(8);
+    private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(8);
 
     private final Vertx vertx;
-    private final GetRequestConcurrencyLimit turns;
+    private final GetRequestConcurrencyLimit readerLimit;
     // Peers have their own queue, so that a busy reader cannot make another node take this one for dead.
-    private final GetRequestConcurrencyLimit peers;
-    private final Map<HttpConnection, Visit> visits = new ConcurrentHashMap<>();
+    private final GetRequestConcurrencyLimit peerLimit;
+    private final Map<HttpConnection, TrackedConnection> connections = new ConcurrentHashMap<>();
     // These two are guarded by this object's lock.
     private long timer = -1;
-    private boolean looksSoon;
+    private boolean pollsSoon;
 
     private record State(@Nullable HttpServerRequest first, boolean came, long sinceNanos) {}
 
@@ -71,7 +71,7 @@ public class ConnectionTimeouts {
     private record Unsent(HttpConnection connection, long bytes, long sinceNanos) {}
 
     /** The state of one connection: its unanswered requests, and when that state last changed. */
-    private static final class Visit {
+    private static final class TrackedConnection {
         private final Deque<HttpServerRequest> open = new ArrayDeque<>();
         private long sinceNanos = System.nanoTime();
         private boolean came;
@@ -92,8 +92,9 @@ public class ConnectionTimeouts {
         boolean isOverdue(long nowNanos, boolean unsent) {
             State now = state();
             HttpServerRequest first = now.first();
-            Duration timeout =
-                    first == null ? unsent ? RESPONSE : now.came() ? NEXT : FIRST : awaitsBody(first) ? BODY : RESPONSE;
+            Duration timeout = first == null
+                    ? unsent ? RESPONSE_TIMEOUT : now.came() ? NEXT_REQUEST_TIMEOUT : FIRST_REQUEST_TIMEOUT
+                    : awaitsBody(first) ? BODY_TIMEOUT : RESPONSE_TIMEOUT;
             return !(first != null && GetRequestConcurrencyLimit.isStream(first.response()))
                     && nowNanos - now.sinceNanos() > timeout.toNanos();
         }
@@ -117,32 +118,32 @@ public class ConnectionTimeouts {
 
     public ConnectionTimeouts(Vertx vertx) {
         this.vertx = vertx;
-        turns = new GetRequestConcurrencyLimit(vertx);
-        peers = new GetRequestConcurrencyLimit(vertx);
+        readerLimit = new GetRequestConcurrencyLimit(vertx);
+        peerLimit = new GetRequestConcurrencyLimit(vertx);
     }
 
     /** Has the connections polled within a second. */
-    private synchronized void lookSoon() {
-        if (!looksSoon) {
-            lookWithin(LOOK);
+    private synchronized void pollSoon() {
+        if (!pollsSoon) {
+            pollWithin(POLL_INTERVAL);
         }
     }
 
-    private synchronized void lookWithin(Duration time) {
+    private synchronized void pollWithin(Duration time) {
         vertx.cancelTimer(timer);
-        looksSoon = time.equals(LOOK);
-        timer = vertx.setTimer(TimerCoalescer.millisToNext(time), _ -> look());
+        pollsSoon = time.equals(POLL_INTERVAL);
+        timer = vertx.setTimer(TimerCoalescer.millisToNext(time), _ -> poll());
     }
 
-    private void look() {
-        lookWithin(IDLE_LOOK);
+    private void poll() {
+        pollWithin(IDLE_POLL_INTERVAL);
         closeOverdue();
-        long next = System.nanoTime() + IDLE_LOOK.toNanos();
-        if (visits.entrySet().stream()
-                .anyMatch(one -> unsent(one.getKey()) > 0
-                        || one.getValue().servesReader()
-                        || one.getValue().isOverdue(next, false))) {
-            lookSoon();
+        long next = System.nanoTime() + IDLE_POLL_INTERVAL.toNanos();
+        if (connections.entrySet().stream()
+                .anyMatch(entry -> unsent(entry.getKey()) > 0
+                        || entry.getValue().servesReader()
+                        || entry.getValue().isOverdue(next, false))) {
+            pollSoon();
         }
     }
 
@@ -152,25 +153,25 @@ public class ConnectionTimeouts {
 
     /** Begins to track a new connection. */
     public void opened(HttpConnection connection) {
-        visits.put(connection, new Visit());
-        VertxHttpInternals.limitUnsent(connection, MAX_UNSENT_OF_ONE);
+        connections.put(connection, new TrackedConnection());
+        VertxHttpInternals.limitUnsent(connection, MAX_UNSENT_PER_RESPONSE);
         connection.closeHandler(closed -> {
-            visits.remove(connection);
-            lookSoon();
+            connections.remove(connection);
+            pollSoon();
         });
-        lookSoon();
+        pollSoon();
     }
 
     /** Records a request whose headers are complete. */
     public void requested(RoutingContext context) {
         HttpServerRequest request = context.request();
-        Visit visit = visits.get(request.connection());
-        if (visit != null) {
-            visit.begin(request);
-            context.addEndHandler(done -> visit.end(request));
+        TrackedConnection tracked = connections.get(request.connection());
+        if (tracked != null) {
+            tracked.begin(request);
+            context.addEndHandler(done -> tracked.end(request));
         }
         if (!isOfPeer(request)) {
-            lookSoon();
+            pollSoon();
         }
     }
 
@@ -180,19 +181,19 @@ public class ConnectionTimeouts {
     }
 
     /** Queues an API request, so that only a few are answered at once. Call it on the request's event loop. */
-    public void inTurn(RoutingContext context) {
-        (isOfPeer(context.request()) ? peers : turns).await(context);
+    public void enqueue(RoutingContext context) {
+        (isOfPeer(context.request()) ? peerLimit : readerLimit).await(context);
     }
 
     private void closeOverdue() {
         long now = System.nanoTime();
-        visits.forEach((connection, visit) -> {
-            if (visit.isOverdue(now, unsent(connection) > 0)) {
+        connections.forEach((connection, tracked) -> {
+            if (tracked.isOverdue(now, unsent(connection) > 0)) {
                 hangUp(connection);
             }
         });
-        turns.forgetGone();
-        peers.forgetGone();
+        readerLimit.forgetGone();
+        peerLimit.forgetGone();
         makeRoom();
     }
 
@@ -201,23 +202,24 @@ public class ConnectionTimeouts {
      * thread may call this.
      */
     void makeRoom() {
-        long all =
-                visits.keySet().stream().mapToLong(ConnectionTimeouts::unsent).sum();
+        long all = connections.keySet().stream()
+                .mapToLong(ConnectionTimeouts::unsent)
+                .sum();
         if (all <= MAX_UNSENT) {
             return;
         }
-        List<Unsent> longestFirst = visits.entrySet().stream()
+        List<Unsent> longestFirst = connections.entrySet().stream()
                 .map(entry -> new Unsent(
                         entry.getKey(),
                         unsent(entry.getKey()),
                         entry.getValue().state().sinceNanos()))
-                .filter(one -> one.bytes() > 0)
+                .filter(stalled -> stalled.bytes() > 0)
                 .sorted(Comparator.comparingLong(Unsent::sinceNanos))
                 .toList();
-        for (Unsent one : longestFirst) {
+        for (Unsent stalled : longestFirst) {
             if (all > MAX_UNSENT) {
-                hangUp(one.connection());
-                all -= one.bytes();
+                hangUp(stalled.connection());
+                all -= stalled.bytes();
             }
         }
     }

@@ -30,7 +30,7 @@ final class GetRequestConcurrencyLimit {
 
     private final Vertx vertx;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
-    private final Set<RoutingContext> answered = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<RoutingContext> running = Collections.newSetFromMap(new IdentityHashMap<>());
 
     GetRequestConcurrencyLimit(Vertx vertx) {
         this.vertx = vertx;
@@ -60,16 +60,16 @@ final class GetRequestConcurrencyLimit {
     /** Frees the slots of requests whose clients disconnected mid-response, so that queued requests can run. */
     void forgetGone() {
         synchronized (this) {
-            answered.removeIf(
+            running.removeIf(
                     context -> !ConnectionTimeouts.isOpen(context.request().connection()));
         }
         next();
     }
 
     private synchronized void next() {
-        while (answered.size() < AT_ONCE && !waiting.isEmpty()) {
+        while (running.size() < AT_ONCE && !waiting.isEmpty()) {
             Waiting first = waiting.remove();
-            answered.add(first.context());
+            running.add(first.context());
             first.loop().runOnContext(now -> answer(first.context()));
         }
     }
@@ -92,7 +92,7 @@ final class GetRequestConcurrencyLimit {
 
     private void done(RoutingContext context) {
         synchronized (this) {
-            answered.remove(context);
+            running.remove(context);
         }
         next();
     }

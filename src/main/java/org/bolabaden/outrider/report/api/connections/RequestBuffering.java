@@ -14,7 +14,7 @@ public final class RequestBuffering {
     /**
      * The body limit, equal to quarkus.http.limits.max-body-size, which refuses a request that announces a larger body.
      */
-    private static final int MAX = 64 * 1024;
+    private static final int MAX_BODY = 64 * 1024;
 
     private RequestBuffering() {}
 
@@ -32,9 +32,9 @@ public final class RequestBuffering {
         }
         Buffer body = Buffer.buffer();
         request.handler(part -> {
-            boolean fits = body.length() <= MAX;
+            boolean fits = body.length() <= MAX_BODY;
             body.appendBuffer(part);
-            if (fits && body.length() > MAX) {
+            if (fits && body.length() > MAX_BODY) {
                 request.pause();
                 tooLarge.run();
             }
@@ -48,6 +48,6 @@ public final class RequestBuffering {
 
     private static boolean isAnnouncedTooLarge(HttpServerRequest request) {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-        return length != null && (!length.matches("[0-9]{1,9}") || Integer.parseInt(length) > MAX);
+        return length != null && (!length.matches("[0-9]{1,9}") || Integer.parseInt(length) > MAX_BODY);
     }
 }

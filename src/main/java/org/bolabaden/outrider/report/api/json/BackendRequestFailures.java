@@ -41,9 +41,9 @@ final class BackendRequestFailures {
         String service = backend.service().value();
         return Optional.ofNullable(ofBackends.get(backend.toString()))
                 .or(() -> faults.stream()
-                        .filter(one -> one.fault().kind().equals(PathObservation.KIND)
-                                && one.service().equals(Optional.of(service)))
-                        .map(one -> one.fault().why())
+                        .filter(fault -> fault.fault().kind().equals(PathObservation.KIND)
+                                && fault.service().equals(Optional.of(service)))
+                        .map(fault -> fault.fault().why())
                         .findFirst())
                 .or(() -> Optional.ofNullable(serving ? ofServices.get(service) : null));
     }

@@ -33,11 +33,12 @@ public record BackendTrafficDetails(
         Peers peers = stages.peers().fleet();
         ContainerNamesByService own = stages.discovery().view().serviceContainers();
         BackendRequestFailures failing = new BackendRequestFailures(
-                stages.verdict().latest().map(Overview::causes).orElse(List.of()));
+                stages.overviewStage().latest().map(Overview::causes).orElse(List.of()));
         return (backend, serving) -> {
-            Optional<NodeReport> report = peers.of(backend.node()).flatMap(Peer::view);
-            ContainerNamesByService runs =
-                    backend.local() ? own : report.map(NodeReport::runs).orElse(ContainerNamesByService.NONE);
+            Optional<NodeReport> report = peers.of(backend.node()).flatMap(Peer::lastReport);
+            ContainerNamesByService runs = backend.local()
+                    ? own
+                    : report.map(NodeReport::containerNames).orElse(ContainerNamesByService.NONE);
             List<SiteRequestPathFault> faults = backend.local()
                     ? stages.frontDoor().failedContainers()
                     : report.map(NodeReport::faults).orElse(List.of());
@@ -48,7 +49,8 @@ public record BackendTrafficDetails(
                     Optional.of(containers).filter(all -> !all.isEmpty()),
                     stages.outliers().responseMicros(backend.id()),
                     failing.why(backend.id(), serving, faults)
-                            .or(() -> report.flatMap(told -> BackendRequestFailures.ejection(backend.id(), told))));
+                            .or(() -> report.flatMap(
+                                    reported -> BackendRequestFailures.ejection(backend.id(), reported))));
         };
     }
 }

@@ -78,12 +78,12 @@ public final class CertificatesJson {
             byNode.put(stages.settings().node().value(), own.held());
             stage.peers().stream()
                     .filter(peer -> peer.contact() == PeerCertificateStatus.Contact.UP)
-                    .forEach(peer -> peer.report()
+                    .forEach(peer -> peer.inventory()
                             .ifPresent(report -> byNode.put(peer.node().value(), report.held())));
         });
         return new Listing(
                 stage.report().isPresent(),
-                sets(byNode, stages.orderer().orders(), now),
+                sets(byNode, stages.certificateOrders().orders(), now),
                 stages.edgeCertificates().shown().entrySet().stream()
                         .map(shown -> new AtEdge(
                                 shown.getKey().names().names(),
@@ -92,7 +92,7 @@ public final class CertificatesJson {
                                 shown.getValue()))
                         .toList(),
                 Stream.concat(stage.faults().stream(), stages.edgeCertificates().faults().stream())
-                        .map(one -> new Trouble(one.title(), one.why(), one.next()))
+                        .map(fault -> new Trouble(fault.title(), fault.why(), fault.remedy()))
                         .toList());
     }
 
@@ -122,19 +122,19 @@ public final class CertificatesJson {
             Instant now) {
         List<String> holders = byNode.entrySet().stream()
                 .filter(node -> node.getValue().stream()
-                        .anyMatch(one ->
-                                newest.map(CertificateMetadata::fingerprint).equals(Optional.of(one.fingerprint()))))
+                        .anyMatch(certificate -> newest.map(CertificateMetadata::fingerprint)
+                                .equals(Optional.of(certificate.fingerprint()))))
                 .map(Map.Entry::getKey)
                 .toList();
         return new OfNames(
                 names.names(),
-                newest.map(one -> new Issued(
-                        one.fingerprint(),
-                        one.notBefore(),
-                        one.notAfter(),
-                        CertificateRanking.isValid(one, now),
-                        one.origin().method().word(),
-                        one.origin().node().value())),
+                newest.map(certificate -> new Issued(
+                        certificate.fingerprint(),
+                        certificate.notBefore(),
+                        certificate.notAfter(),
+                        CertificateRanking.isValid(certificate, now),
+                        certificate.origin().method().word(),
+                        certificate.origin().node().value())),
                 holders,
                 byNode.keySet().stream()
                         .filter(node -> newest.isPresent() && !holders.contains(node))

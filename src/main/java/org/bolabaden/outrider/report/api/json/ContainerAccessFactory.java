@@ -19,20 +19,20 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the {@link ContainerAccess} of services for one response. It looks at the host only if a service has a port. Not
- * thread-safe.
+ * Makes the {@link ContainerAccess} of services for one response. It looks at the host only if a service has a port.
+ * Not thread-safe.
  */
 final class ContainerAccessFactory {
     /** The kinds of cause that lie between a container and a service that runs. */
-    private static final Set<CauseKind> ON_THE_WAY =
+    private static final Set<CauseKind> ON_THE_PATH =
             Set.of(CauseKind.HELD_PORT, CauseKind.CLOSED_PORT, CauseKind.OWN_PORT, CauseKind.NAME);
 
     private final TcpBindAddresses bound;
     private final Supplier<Optional<InetAddress>> dockerAddress;
     private final Supplier<List<Cause>> causes;
-    private @Nullable Findings findings;
+    private @Nullable HostFaults hostFaults;
 
-    private record Findings(Optional<ContainerAccess.Fault> unbound, List<Cause> causes) {}
+    private record HostFaults(Optional<ContainerAccess.Fault> unbound, List<Cause> causes) {}
 
     ContainerAccessFactory(Stages stages) {
         this(
@@ -67,19 +67,19 @@ final class ContainerAccessFactory {
     }
 
     private List<ContainerAccess.Fault> faults(String service) {
-        if (findings == null) {
-            findings = new Findings(
+        if (hostFaults == null) {
+            hostFaults = new HostFaults(
                     dockerAddress
                             .get()
                             .filter(address -> !bound.overlaps(address))
                             .map(this::unbound),
                     causes.get().stream()
-                            .filter(cause -> ON_THE_WAY.contains(cause.kind()))
+                            .filter(cause -> ON_THE_PATH.contains(cause.kind()))
                             .toList());
         }
         return Stream.concat(
-                        findings.unbound().stream(),
-                        findings.causes().stream()
+                        hostFaults.unbound().stream(),
+                        hostFaults.causes().stream()
                                 .filter(cause -> cause.about().service().equals(Optional.of(service))
                                         || cause.down().contains(service))
                                 .map(cause -> new ContainerAccess.Fault(cause.why(), cause.next())))

@@ -169,14 +169,14 @@ public final class DiscoveredRoutesJson {
                 Stream.concat(
                                 stages.discovery().view().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
-                                status.home().stream()
+                                status.localOnly().stream()
                                         .map(home -> new Home(
                                                 home.router(), TraefikRuleRedactor.of(home.rule()), home.reason())))
                         .distinct()
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
                 status.on() ? written(stages) : List.of(),
-                status.remedy(),
+                status.remedies(),
                 status.hops().stream()
                         .map(hop -> new Hop(
                                 hop.node().value(),
@@ -193,8 +193,8 @@ public final class DiscoveredRoutesJson {
                                 one.node().value(),
                                 one.reason()))
                         .toList(),
-                stages.discovery().view().passed().stream()
-                        .map(DiscoveredRoutesJson::passed)
+                stages.discovery().view().passthrough().stream()
+                        .map(DiscoveredRoutesJson::passthrough)
                         .toList(),
                 status.on() ? ports(stages) : List.of());
     }
@@ -224,22 +224,22 @@ public final class DiscoveredRoutesJson {
                 .toList();
     }
 
-    private static Passed passed(PassthroughStatus one) {
+    private static Passed passthrough(PassthroughStatus status) {
         return new Passed(
-                one.name().host(),
-                one.name().port(),
-                one.kind().name().toLowerCase(Locale.ROOT),
-                TraefikRuleRedactor.of(one.rule()),
-                names(one.nodes()),
-                one.servedBy().map(NodeName::value),
-                one.reason());
+                status.name().host(),
+                status.name().port(),
+                status.kind().name().toLowerCase(Locale.ROOT),
+                TraefikRuleRedactor.of(status.rule()),
+                names(status.nodes()),
+                status.servedBy().map(NodeName::value),
+                status.reason());
     }
 
     private static List<Application> applications(Stages stages) {
         NodeName self = stages.services().nameOf(stages.settings().node());
         return stages.discovery().view().own().stream()
-                .flatMap(word ->
-                        org.bolabaden.outrider.fleet.discovery.DiscoveredApplication.of(word, self, stages.services())
+                .flatMap(own ->
+                        org.bolabaden.outrider.fleet.discovery.DiscoveredApplication.of(own, self, stages.services())
                                 .stream())
                 .map(one -> new Application(one.name(), one.routers(), one.services()))
                 .toList();
@@ -248,7 +248,7 @@ public final class DiscoveredRoutesJson {
     private static List<Written> written(Stages stages) {
         return RegistryLabelDrift.of(
                         stages.registry().running().registry(),
-                        stages.discovery().view().told())
+                        stages.discovery().view().reported())
                 .stream()
                 .map(one -> new Written(one.name(), names(one.nodes()), names(one.labelled())))
                 .toList();
@@ -265,9 +265,9 @@ public final class DiscoveredRoutesJson {
                         service.name().value(),
                         route.router(),
                         TraefikRuleRedactor.of(route.rule()),
-                        route.guard() != AuthMiddlewarePresence.NONE,
-                        Optional.of(route.guard())
-                                .filter(guard -> guard != AuthMiddlewarePresence.NONE)
+                        route.auth() != AuthMiddlewarePresence.NONE,
+                        Optional.of(route.auth())
+                                .filter(presence -> presence != AuthMiddlewarePresence.NONE)
                                 .map(AuthMiddlewarePresence::word),
                         route.since(),
                         service.backends().stream()
@@ -275,7 +275,7 @@ public final class DiscoveredRoutesJson {
                                 .toList(),
                         route.apart().stream().map(NodeName::value).toList(),
                         Optional.of(route.copyPolicy())
-                                .filter(said -> said.isSaid())
+                                .filter(policy -> policy.isSaid())
                                 .map(CopyPolicy::word)));
     }
 }

@@ -75,7 +75,7 @@ public final class DnsJson {
     public record Trouble(Instant since, String reason) {}
 
     static Summary summary(DnsStatus status) {
-        return new Summary(status.word(), status.complaint());
+        return new Summary(status.word(), status.faultText());
     }
 
     /** Converts the state of this node's DNS records to JSON. */
@@ -84,9 +84,9 @@ public final class DnsJson {
                 status.word(),
                 status.provider(),
                 status.sets().stream().map(DnsJson::set).toList(),
-                status.looked(),
-                status.lastChange().map(made -> new LastChange(made.at(), made.words(), made.reason())),
-                status.trouble().map(trouble -> new Trouble(trouble.since(), trouble.words())),
+                status.lastRead(),
+                status.lastChange().map(made -> new LastChange(made.at(), made.text(), made.reason())),
+                status.fault().map(trouble -> new Trouble(trouble.since(), trouble.text())),
                 status.edge());
     }
 
@@ -95,10 +95,10 @@ public final class DnsJson {
         return new RecordSet(
                 plan.key().name(),
                 plan.key().type().name(),
-                plan.standing().word(),
+                plan.state().word(),
                 plan.reason(),
                 set.desired().map(InetAddress::getHostAddress),
-                plan.changes().stream().map(ZoneChange::words).toList(),
+                plan.changes().stream().map(ZoneChange::text).toList(),
                 set.observed().stream().map(DnsJson::observed).toList());
     }
 

@@ -153,19 +153,19 @@ public final class DrainsJson {
                         .filter(server -> server.getValue().serving())
                         .map(server -> server.getKey().toString())
                         .toList()),
-                stages.peers().fleet().members().stream()
+                stages.peers().fleet().all().stream()
                         .map(peer -> there(drain.id(), peer, closed))
                         .toList(),
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(MaintenanceBypassRemedy::look))),
+                                closure.site(), closure.message(), closed.flatMap(MaintenanceBypassRemedy::bypass))),
                 Optional.of(true).filter(_ -> stages.settings().haproxy().observed()));
     }
 
     private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceBypassRemedy> closed) {
-        Optional<RemainingSessions> left =
-                peer.view().flatMap(report -> Optional.ofNullable(report.left().get(drain)));
+        Optional<RemainingSessions> left = peer.lastReport()
+                .flatMap(report -> Optional.ofNullable(report.left().get(drain)));
         return new DrainThere(
                 peer.node().value(),
                 peer.up(),

@@ -29,28 +29,31 @@ import org.bolabaden.outrider.support.names.HostName;
 @RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, RequestPathStep.class})
 public record NameJson(String name, Optional<String> service, List<StepResult> steps, Optional<String> curl) {
 
-    private static final Duration LOOKUP = Duration.ofMillis(700);
-    private static final Duration RESPONSE = Duration.ofSeconds(3);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(700);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
     /** Has Outrider's own request sent now, and waits a moment for its response. */
-    public static void ask(String asked, Stages stages) throws InterruptedException {
-        stages.frontDoor().askNow(nameOf(asked, stages), RESPONSE);
+    public static void ask(String requested, Stages stages) throws InterruptedException {
+        stages.frontDoor().probeNow(nameOf(requested, stages), PROBE_TIMEOUT);
     }
 
-    private static String nameOf(String asked, Stages stages) {
+    private static String nameOf(String requested, Stages stages) {
         try {
-            return ServiceLookup.passed(asked, stages)
+            return ServiceLookup.passthrough(requested, stages)
                     .map(PassthroughService::service)
-                    .orElseGet(() -> ServiceLookup.find(asked, stages).service())
+                    .orElseGet(() -> ServiceLookup.find(requested, stages).service())
                     .name()
                     .value();
         } catch (NotFoundException noService) {
-            return hostOf(asked);
+            return hostOf(requested);
         }
     }
 
-    private static String hostOf(String asked) {
-        return asked.replaceFirst("^https?://", "").replaceFirst("[:/?#].*", "").toLowerCase(Locale.ROOT);
+    private static String hostOf(String requested) {
+        return requested
+                .replaceFirst("^https?://", "")
+                .replaceFirst("[:/?#].*", "")
+                .toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -58,26 +61,27 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      *
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
-    public static NameJson of(String asked, Stages stages) throws InterruptedException {
-        String typed = hostOf(asked);
-        NodeStateWithOverview judged = stages.verdict().judge();
-        Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
-        if (passed.isPresent()) {
+    public static NameJson of(String requested, Stages stages) throws InterruptedException {
+        String typed = hostOf(requested);
+        NodeStateWithOverview judged = stages.overviewStage().judge();
+        Optional<PassthroughService> passthrough = ServiceLookup.passthrough(requested, stages);
+        if (passthrough.isPresent()) {
             return of(
-                    passed.get().copies().name().host(),
-                    Optional.of(RequestPathDestination.of(passed.get())),
+                    passthrough.get().copies().name().host(),
+                    Optional.of(RequestPathDestination.of(passthrough.get())),
                     judged,
                     stages);
         }
         ServicePlan plan;
         try {
-            plan = ServiceLookup.find(asked, stages);
+            plan = ServiceLookup.find(requested, stages);
         } catch (NotFoundException noService) {
-            RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), typed, Optional.empty());
-            if (!steps.isWanted()) {
+            RequestPathTracer tracer =
+                    new RequestPathTracer(judged.state(), judged.overview(), typed, Optional.empty());
+            if (!tracer.isKnown()) {
                 throw noService;
             }
-            return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages), steps.curl());
+            return new NameJson(typed, Optional.empty(), lookedUp(typed, tracer, stages), tracer.curl());
         }
         Optional<DiscoveredRoute> route = plan.service().route();
         boolean isOneOfItsHosts = plan.service().section() == RegistrySection.HTTP
@@ -94,19 +98,22 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     }
 
     private static NameJson of(
-            String host, Optional<RequestPathDestination> to, NodeStateWithOverview judged, Stages stages)
+            String host, Optional<RequestPathDestination> destination, NodeStateWithOverview judged, Stages stages)
             throws InterruptedException {
-        RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
+        RequestPathTracer tracer = new RequestPathTracer(judged.state(), judged.overview(), host, destination);
         return new NameJson(
-                host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
+                host,
+                destination.map(found -> found.service().name().value()),
+                lookedUp(host, tracer, stages),
+                tracer.curl());
     }
 
-    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, Stages stages)
+    private static List<StepResult> lookedUp(String host, RequestPathTracer tracer, Stages stages)
             throws InterruptedException {
-        if (!steps.hasFullName()) {
-            return steps.all(List.of(), false);
+        if (!tracer.hasFullName()) {
+            return tracer.all(List.of(), false);
         }
-        MissingDnsRecordCheck.Answer response = stages.frontDoor().lookups().ask(host, LOOKUP);
-        return steps.all(response.addresses(), response.denied());
+        MissingDnsRecordCheck.LookupResult lookup = stages.frontDoor().lookups().ask(host, LOOKUP_TIMEOUT);
+        return tracer.all(lookup.addresses(), lookup.denied());
     }
 }

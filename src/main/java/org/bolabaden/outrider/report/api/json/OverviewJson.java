@@ -28,10 +28,10 @@ import org.bolabaden.outrider.support.observe.Traffic;
             Traffic.class
         })
 public record OverviewJson(Condition condition, String headline, List<Cause> causes, int more) {
-    private static final int MAX = 50;
+    private static final int MAX_CAUSES = 50;
 
     public static OverviewJson of(Overview overview) {
-        List<Cause> shown = overview.causes().stream().limit(MAX).toList();
+        List<Cause> shown = overview.causes().stream().limit(MAX_CAUSES).toList();
         return new OverviewJson(
                 overview.condition(),
                 overview.headline(),

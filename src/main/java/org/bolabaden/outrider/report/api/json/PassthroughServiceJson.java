@@ -19,10 +19,10 @@ final class PassthroughServiceJson {
     static ServiceJson.Service of(PassthroughService passthrough, BackendTrafficDetails.Source details) {
         Service service = passthrough.service();
         List<ServiceJson.Backend> backends = passthrough.byBackend().entrySet().stream()
-                .map(one -> backend(
-                        one.getKey(),
-                        one.getValue(),
-                        details.of(one.getKey(), one.getValue().serves())))
+                .map(entry -> backend(
+                        entry.getKey(),
+                        entry.getValue(),
+                        details.of(entry.getKey(), entry.getValue().serves())))
                 .toList();
         return new ServiceJson.Service(
                 service.name().value(),
@@ -50,10 +50,10 @@ final class PassthroughServiceJson {
     /** Returns the copies as the status page shows them. */
     static List<StatusPageJson.Cell> cells(PassthroughService passthrough, BackendTrafficDetails.Source details) {
         return passthrough.byBackend().entrySet().stream()
-                .map(one -> cell(
-                        one.getKey(),
-                        one.getValue(),
-                        details.of(one.getKey(), one.getValue().serves())))
+                .map(entry -> cell(
+                        entry.getKey(),
+                        entry.getValue(),
+                        details.of(entry.getKey(), entry.getValue().serves())))
                 .toList();
     }
 

@@ -51,19 +51,19 @@ public final class PeerJson {
             boolean sentToken,
             Optional<String> heardBy) {}
 
-    private static final int MAX = 100;
+    private static final int MAX_NOT_UP = 100;
 
     public static List<Peer> peers(Stages stages) {
         String registry = stages.services().files();
-        return stages.peers().fleet().members().stream()
+        return stages.peers().fleet().all().stream()
                 .map(peer -> peer(peer, registry))
                 .toList();
     }
 
     private static Peer peer(org.bolabaden.outrider.fleet.peers.Peer peer, String registry) {
-        Optional<NodeReport> view = peer.view();
+        Optional<NodeReport> report = peer.lastReport();
         Map<String, Boolean> sees = new TreeMap<>();
-        view.ifPresent(told -> told.sees().forEach((node, up) -> sees.put(node.value(), up)));
+        report.ifPresent(reported -> reported.sees().forEach((node, up) -> sees.put(node.value(), up)));
         return new Peer(
                 peer.node().value(),
                 peer.url().toString(),
@@ -72,13 +72,13 @@ public final class PeerJson {
                 peer.since(),
                 peer.heard(),
                 peer.fault(),
-                view.map(NodeReport::software),
-                view.map(NodeReport::registry),
-                view.map(told -> told.registry().equals(registry)),
-                view.flatMap(NodeReport::isolated),
-                view.map(told -> told.drains().drains().all().size()).orElse(0),
+                report.map(NodeReport::software),
+                report.map(NodeReport::registry),
+                report.map(reported -> reported.registry().equals(registry)),
+                report.flatMap(NodeReport::isolated),
+                report.map(reported -> reported.drains().drains().all().size()).orElse(0),
                 sees,
-                view.map(PeerJson::notUp).orElse(List.of()),
+                report.map(PeerJson::notUp).orElse(List.of()),
                 peer.sentToken(),
                 peer.heardOnlyBy().map(NodeName::value));
     }
@@ -87,7 +87,7 @@ public final class PeerJson {
         return report.notUp().entrySet().stream()
                 .map(entry -> entry.getKey() + " " + entry.getValue().word())
                 .sorted()
-                .limit(MAX)
+                .limit(MAX_NOT_UP)
                 .toList();
     }
 }

@@ -109,40 +109,40 @@ public final class PrimaryJson {
         };
     }
 
-    private static Sentinel sentinel(PrimaryStatus.OfSentinel one) {
+    private static Sentinel sentinel(PrimaryStatus.OfSentinel sentinel) {
         return new Sentinel(
-                one.address().toString(),
-                one.id().map(SentinelId::value),
-                one.up(),
-                one.since(),
-                one.names().map(Endpoint::toString),
-                one.epoch().map(Epoch::value),
-                one.tilt(),
-                one.reason());
+                sentinel.address().toString(),
+                sentinel.id().map(SentinelId::value),
+                sentinel.up(),
+                sentinel.since(),
+                sentinel.names().map(Endpoint::toString),
+                sentinel.epoch().map(Epoch::value),
+                sentinel.tilt(),
+                sentinel.reason());
     }
 
-    private static Server server(PrimaryStatus.OfServer one) {
+    private static Server server(PrimaryStatus.OfServer server) {
         return new Server(
-                one.backend().endpoint().toString(),
-                one.up(),
-                one.role(),
-                one.of().map(Endpoint::toString),
-                one.reason());
+                server.backend().endpoint().toString(),
+                server.up(),
+                server.role(),
+                server.of().map(Endpoint::toString),
+                server.reason());
     }
 
     static List<Failover> failovers(PrimaryStatus status) {
         return status.failovers().stream().map(PrimaryJson::failover).toList();
     }
 
-    private static Failover failover(org.bolabaden.outrider.health.sentinel.decision.Failover one) {
-        var steps = one.steps();
+    private static Failover failover(org.bolabaden.outrider.health.sentinel.decision.Failover failover) {
+        var steps = failover.steps();
         Instant first =
                 steps.stream().map(step -> step.at()).min(Instant::compareTo).orElse(Instant.EPOCH);
         return new Failover(
-                one.service().value(),
-                one.from().map(Endpoint::toString),
-                one.to().map(Endpoint::toString),
-                one.epoch().map(Epoch::value),
+                failover.service().value(),
+                failover.from().map(Endpoint::toString),
+                failover.to().map(Endpoint::toString),
+                failover.epoch().map(Epoch::value),
                 steps.stream()
                         .map(step -> new Step(
                                 step.kind().word(),

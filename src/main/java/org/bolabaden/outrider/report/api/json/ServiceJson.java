@@ -207,7 +207,7 @@ public final class ServiceJson {
         return Stream.concat(
                         all.services().values().stream()
                                 .map(plan -> service(plan, health, proxies, stages, accesses, details)),
-                        PlannedRouting.of(all).passed().stream()
+                        PlannedRouting.of(all).passthrough().stream()
                                 .map(passthrough -> PassthroughServiceJson.of(passthrough, details)))
                 .toList();
     }
@@ -215,7 +215,7 @@ public final class ServiceJson {
     /** Returns the service with this name, or the one that serves this host and path. */
     public static Service service(String name, Stages stages) {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
-        return ServiceLookup.passed(name, stages)
+        return ServiceLookup.passthrough(name, stages)
                 .map(passthrough -> PassthroughServiceJson.of(passthrough, details))
                 .orElseGet(() -> service(
                         ServiceLookup.find(name, stages),
@@ -347,7 +347,7 @@ public final class ServiceJson {
                 type,
                 last.passed(),
                 last.failure().map(Object::toString),
-                last.details().said().filter(line -> !line.isEmpty()),
+                last.details().output().filter(line -> !line.isEmpty()),
                 milliseconds(timings.dns()),
                 milliseconds(timings.connect()),
                 milliseconds(timings.tls()),

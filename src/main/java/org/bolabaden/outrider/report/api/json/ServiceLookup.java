@@ -24,39 +24,44 @@ final class ServiceLookup {
      *
      * @throws NotFoundException if there is none; its message names the router that gets the request instead
      */
-    static ServicePlan find(String asked, Stages stages) {
+    static ServicePlan find(String requested, Stages stages) {
         var plans = stages.plan().services();
         return plans.values().stream()
-                .filter(plan -> plan.service().isCalled(asked))
+                .filter(plan -> plan.service().isCalled(requested))
                 .findFirst()
-                .or(() -> stages.discovery().view().taker(asked).flatMap(taker -> switch (taker) {
+                .or(() -> stages.discovery().view().destination(requested).flatMap(taker -> switch (taker) {
                     case RequestDestination.OfService service -> Optional.ofNullable(plans.get(service.name()));
-                    case RequestDestination.OtherRouter router -> throw notServed(asked, router, stages);
+                    case RequestDestination.OtherRouter router -> throw notServed(requested, router, stages);
                 }))
                 .orElseThrow(() -> new NotFoundException(
-                        DrainTargetParser.noService(asked, stages.services()) + refusals(asked, stages)));
+                        DrainTargetParser.noService(requested, stages.services()) + refusals(requested, stages)));
     }
 
     /** Returns the passthrough name that the caller means, unless a service has that name. */
-    static Optional<PassthroughService> passed(String asked, Stages stages) {
+    static Optional<PassthroughService> passthrough(String requested, Stages stages) {
         Plan plan = stages.plan();
-        if (plan.services().values().stream().anyMatch(one -> one.service().isCalled(asked))) {
+        if (plan.services().values().stream()
+                .anyMatch(planned -> planned.service().isCalled(requested))) {
             return Optional.empty();
         }
-        return PlannedRouting.of(plan).passed().stream()
-                .filter(name -> name.isCalled(asked))
+        return PlannedRouting.of(plan).passthrough().stream()
+                .filter(name -> name.isCalled(requested))
                 .findFirst();
     }
 
     /** Returns the end of a message that tells what asks for the host in vain, or that no container does. */
-    private static String refusals(String asked, Stages stages) {
-        String refusals = PlannedRouting.of(stages.plan()).names().forHost(asked.replaceFirst("[:/].*", "")).stream()
-                .flatMap(
-                        row -> row.refusal().map(why -> "; " + row.description() + " asks for it, but " + why).stream())
-                .distinct()
-                .limit(MAX_REFUSALS)
-                .map(text -> PrintableText.line(text, MAX_REFUSAL))
-                .collect(Collectors.joining());
+    private static String refusals(String requested, Stages stages) {
+        String refusals =
+                PlannedRouting.of(stages.plan()).names().forHost(requested.replaceFirst("[:/].*", "")).stream()
+                        .flatMap(row ->
+                                row
+                                        .refusal()
+                                        .map(why -> "; " + row.description() + " asks for it, but " + why)
+                                        .stream())
+                        .distinct()
+                        .limit(MAX_REFUSALS)
+                        .map(text -> PrintableText.line(text, MAX_REFUSAL))
+                        .collect(Collectors.joining());
         return refusals.isEmpty() && stages.settings().discovery().isPresent()
                 ? "; Outrider knows no container that claims this host name either"
                 : refusals;
@@ -66,11 +71,11 @@ final class ServiceLookup {
      * Returns the 404 error for a request that goes to a router without a service of Outrider's. A text without a path
      * may also be a misspelt service name that a catch-all matched, so the message then covers both cases.
      */
-    private static NotFoundException notServed(String asked, RequestDestination.OtherRouter router, Stages stages) {
+    private static NotFoundException notServed(String requested, RequestDestination.OtherRouter router, Stages stages) {
         return new NotFoundException(
-                asked.contains("/")
-                        ? "no service gets this request: it " + router.told()
-                        : DrainTargetParser.noService(asked, stages.services()) + "; a request for that host "
-                                + router.told());
+                requested.contains("/")
+                        ? "no service gets this request: it " + router.description()
+                        : DrainTargetParser.noService(requested, stages.services()) + "; a request for that host "
+                                + router.description());
     }
 }

@@ -127,7 +127,7 @@ public final class StatusJson {
         List<ServiceJson.Backend> backends = services.stream()
                 .flatMap(service -> service.backends().stream())
                 .toList();
-        Collection<Peer> peers = stages.peers().fleet().members();
+        Collection<Peer> peers = stages.peers().fleet().all();
         Overview overview = stages.overview();
         return new Status(
                 overview.isOk() ? "ok" : "degraded",
@@ -209,7 +209,7 @@ public final class StatusJson {
                 actual.isPresent(),
                 actual.map(running -> running.worker().pid()),
                 actual.map(running -> running.worker().version()),
-                stages.haproxy().map(stage -> stage.steering().backends()).filter(managed -> !managed.isEmpty()),
+                stages.haproxy().map(stage -> stage.managed().backends()).filter(managed -> !managed.isEmpty()),
                 settings.socket().filter(_ -> settings.followed()),
                 settings.observed() ? Optional.of(true) : Optional.empty());
     }

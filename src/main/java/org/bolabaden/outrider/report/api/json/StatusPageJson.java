@@ -171,18 +171,18 @@ public final class StatusPageJson {
             EventMutingRules planned,
             BackendTrafficDetails.Source details,
             boolean latency) {
-        List<Row> of(Plan plan, Predicate<Service> asked) {
+        List<Row> of(Plan plan, Predicate<Service> requested) {
             return Stream.concat(
                             plan.services().values().stream()
-                                    .filter(one -> asked.test(one.service()))
+                                    .filter(planned -> requested.test(planned.service()))
                                     .map(this::row),
-                            PlannedRouting.of(plan).passed().stream()
-                                    .filter(one -> asked.test(one.service()))
-                                    .map(this::passedRow))
+                            PlannedRouting.of(plan).passthrough().stream()
+                                    .filter(passthrough -> requested.test(passthrough.service()))
+                                    .map(this::passthroughRow))
                     .toList();
         }
 
-        private Row passedRow(PassthroughService passthrough) {
+        private Row passthroughRow(PassthroughService passthrough) {
             String name = passthrough.service().name().value();
             Uptime uptime = stages.history().ofService(name);
             return new Row(
@@ -255,7 +255,7 @@ public final class StatusPageJson {
             BackendId id = server.backend().id();
             Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
             Optional<BackendVerdict> verdict = checked.map(BackendHealth::verdict);
-            BackendTrafficDetails copy = details.of(server.backend(), served.serving(server));
+            BackendTrafficDetails traffic = details.of(server.backend(), served.serving(server));
             return new Cell(
                     server.backend().id().endpoint().toString(),
                     server.backend().node().value(),
@@ -274,9 +274,9 @@ public final class StatusPageJson {
                     latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty(),
                     stages.recentChecks().medianMicros(id),
                     planned.reason(server.backend()).map(any -> true),
-                    copy.containers(),
-                    copy.responseMicros(),
-                    copy.failing(),
+                    traffic.containers(),
+                    traffic.responseMicros(),
+                    traffic.failing(),
                     server.backend().followed().map(FollowedServer::name),
                     served.withheld(server));
         }

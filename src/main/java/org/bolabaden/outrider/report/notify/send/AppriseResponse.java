@@ -21,7 +21,7 @@ final class AppriseResponse {
             return DeliveryOutcome.Failed.refused("Apprise has no URLs under the configuration key"
                     + " in this receiver's URL: add them in Apprise, or correct the receiver's 'url' in watcher.yaml");
         }
-        return http.words().startsWith("HTTP 424") && SENT.matcher(http.words()).find()
+        return http.text().startsWith("HTTP 424") && SENT.matcher(http.text()).find()
                 ? new DeliveryOutcome.PartlyDelivered(
                         "Apprise reached only some of its targets (HTTP 424): Apprise's log names those that failed")
                 : http;

@@ -6,29 +6,29 @@ import java.util.Optional;
 /** The result of one attempt to deliver a message. */
 public sealed interface DeliveryOutcome {
     /** Describes the result of the delivery in one line, without secrets. */
-    String words();
+    String text();
 
     /** The receiver accepted the message. */
-    record Delivered(String words) implements DeliveryOutcome {}
+    record Delivered(String text) implements DeliveryOutcome {}
 
     /**
      * The receiver passed the message to only some of its targets. It is not retried, because those targets would get
      * it again.
      */
-    record PartlyDelivered(String words) implements DeliveryOutcome {}
+    record PartlyDelivered(String text) implements DeliveryOutcome {}
 
     /**
      * The message was not delivered.
      *
      * @param retryAfter how long the receiver asks Outrider to wait; empty if it did not say
      */
-    record Failed(String words, Optional<Duration> retryAfter, Failure failure) implements DeliveryOutcome {
-        static Failed because(String words) {
-            return new Failed(words, Optional.empty(), Failure.NO_ANSWER);
+    record Failed(String text, Optional<Duration> retryAfter, Failure failure) implements DeliveryOutcome {
+        static Failed because(String text) {
+            return new Failed(text, Optional.empty(), Failure.NO_ANSWER);
         }
 
-        static Failed refused(String words) {
-            return new Failed(words, Optional.empty(), Failure.REFUSED);
+        static Failed refused(String text) {
+            return new Failed(text, Optional.empty(), Failure.REFUSED);
         }
     }
 

@@ -47,7 +47,7 @@ record DeliveryRetrySchedule(int failures, DeliveryOutcome.Failed last, Instant 
         return failures > 1
                 || last.failure() != DeliveryOutcome.Failure.LIMITED
                 || last.retryAfter()
-                        .filter(asked -> asked.compareTo(A_MOMENT) <= 0)
+                        .filter(pause -> pause.compareTo(A_MOMENT) <= 0)
                         .isEmpty();
     }
 }

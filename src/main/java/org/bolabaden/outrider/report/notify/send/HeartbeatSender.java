@@ -58,7 +58,7 @@ public final class HeartbeatSender implements Stage {
                 Duration.ofMinutes(5),
                 period,
                 Duration.ZERO,
-                this::turn,
+                this::iterate,
                 bug -> events.emit(Event.warn("internal_fault").reason("heartbeat: " + bug.getClass())));
     }
 
@@ -66,7 +66,7 @@ public final class HeartbeatSender implements Stage {
     public static boolean showsService(Overview overview) {
         Collection<Condition> services = overview.services().values();
         return overview.causes().stream().noneMatch(cause -> cause.kind() == CauseKind.REMOVED)
-                && (services.isEmpty() || services.stream().anyMatch(one -> one != Condition.DOWN));
+                && (services.isEmpty() || services.stream().anyMatch(condition -> condition != Condition.DOWN));
     }
 
     @Override
@@ -90,7 +90,7 @@ public final class HeartbeatSender implements Stage {
         }
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         Deadline next = Deadline.after(period);
         Optional<HeartbeatSettings> desired = settings;
         if (desired.isEmpty()) {
@@ -127,11 +127,11 @@ public final class HeartbeatSender implements Stage {
             HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(monitor.ca()));
             return refusal(VertxHttpClient.await(http.send(request, "", tls), DEADLINE));
         } catch (IOException | IllegalArgumentException failed) {
-            return Optional.of(NotificationSender.told(VertxHttpClient.words(failed), secrets));
+            return Optional.of(NotificationSender.redacted(VertxHttpClient.describe(failed), secrets));
         }
     }
 
-    private static Optional<String> refusal(VertxHttpClient.Answer response) {
+    private static Optional<String> refusal(VertxHttpClient.Response response) {
         if (response.status() / 100 != 2) {
             return Optional.of("HTTP " + response.status() + (response.status() / 100 == 3 ? ", a redirect" : ""));
         }

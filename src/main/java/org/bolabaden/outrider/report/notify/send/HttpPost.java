@@ -31,23 +31,23 @@ final class HttpPost {
     }
 
     /** Sends the request. The future fails if no response comes. */
-    Future<DeliveryOutcome> send(MessagingServiceRequest asked, Optional<Path> ca) {
-        RequestOptions request = VertxHttpClient.request(asked.method(), asked.url())
+    Future<DeliveryOutcome> send(MessagingServiceRequest message, Optional<Path> ca) {
+        RequestOptions request = VertxHttpClient.request(message.method(), message.url())
                 .putHeader("Content-Type", "application/json; charset=utf-8");
-        asked.headers().forEach(request::putHeader);
+        message.headers().forEach(request::putHeader);
         HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(ca));
-        return http.send(request, asked.body(), tls).map(HttpPost::judge);
+        return http.send(request, message.body(), tls).map(HttpPost::judge);
     }
 
-    static DeliveryOutcome judge(VertxHttpClient.Answer response) {
-        String words = "HTTP " + response.status() + told(response.body());
+    static DeliveryOutcome judge(VertxHttpClient.Response response) {
+        String text = "HTTP " + response.status() + excerpt(response.body());
         if (response.status() >= 200 && response.status() < 300) {
-            return new DeliveryOutcome.Delivered(words);
+            return new DeliveryOutcome.Delivered(text);
         }
         if (response.status() >= 300 && response.status() < 400) {
-            return DeliveryOutcome.Failed.refused(words + "; redirects are not followed, so configure the final URL");
+            return DeliveryOutcome.Failed.refused(text + "; redirects are not followed, so configure the final URL");
         }
-        return new DeliveryOutcome.Failed(words, pause(response), failure(response.status()));
+        return new DeliveryOutcome.Failed(text, pause(response), failure(response.status()));
     }
 
     private static DeliveryOutcome.Failure failure(int status) {
@@ -61,15 +61,15 @@ final class HttpPost {
 
     /** Returns a failure in place of a 2xx that no messaging service gives for a message that it has taken. */
     static DeliveryOutcome ofMessagingService(DeliveryOutcome outcome) {
-        if (WEB_PAGE.matcher(outcome.words()).lookingAt()) {
+        if (WEB_PAGE.matcher(outcome.text()).lookingAt()) {
             return DeliveryOutcome.Failed.refused(
                     "the response is a web page, not the receiver's API: correct the URL, or exempt Outrider from"
                             + " the authentication in front of it");
         }
-        return NOT_OK.matcher(outcome.words()).lookingAt() ? DeliveryOutcome.Failed.refused(outcome.words()) : outcome;
+        return NOT_OK.matcher(outcome.text()).lookingAt() ? DeliveryOutcome.Failed.refused(outcome.text()) : outcome;
     }
 
-    private static String told(String body) {
+    private static String excerpt(String body) {
         return body.isBlank() ? "" : ": " + body;
     }
 
@@ -77,7 +77,7 @@ final class HttpPost {
      * Returns the pause that the receiver asks for. Slack and ntfy give it in a header, in whole seconds; Discord,
      * Telegram and Matrix give it in their JSON.
      */
-    private static Optional<Duration> pause(VertxHttpClient.Answer response) {
+    private static Optional<Duration> pause(VertxHttpClient.Response response) {
         return retryAfterInBody(response.body())
                 .or(() -> response.retryAfter().flatMap(HttpPost::seconds))
                 .filter(seconds -> seconds >= 0)
@@ -89,11 +89,11 @@ final class HttpPost {
             return Optional.empty();
         }
         try {
-            JsonNode said = JsonTrees.parse(body);
-            if (said.path("retry_after_ms").isNumber()) {
-                return Optional.of(said.path("retry_after_ms").asDouble() / 1_000);
+            JsonNode json = JsonTrees.parse(body);
+            if (json.path("retry_after_ms").isNumber()) {
+                return Optional.of(json.path("retry_after_ms").asDouble() / 1_000);
             }
-            JsonNode value = said.findPath("retry_after");
+            JsonNode value = json.findPath("retry_after");
             return value.isNumber() ? Optional.of(value.asDouble()) : Optional.empty();
         } catch (JsonProcessingException notJson) {
             return Optional.empty();

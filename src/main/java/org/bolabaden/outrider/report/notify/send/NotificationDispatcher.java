@@ -34,10 +34,10 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
     private final InstantSource clock;
     private final EventLog events;
     private final DeliveryCounts counts;
-    private final LatestOverview verdict;
+    private final LatestOverview latestOverview;
     private final Supplier<Plan> plan;
     private final Runnable unfollow;
-    private volatile PeerNotificationExchange link = PeerNotificationExchange.NONE;
+    private volatile PeerNotificationExchange exchange = PeerNotificationExchange.NONE;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
     /** Subscribes to the overview and the event log. No receiver is notified before {@link #follow} is called. */
@@ -47,17 +47,17 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
             InstantSource clock,
             EventLog events,
             DeliveryCounts counts,
-            LatestOverview verdict,
+            LatestOverview latestOverview,
             Supplier<Plan> plan) {
         this.node = node;
         this.sender = sender;
         this.clock = clock;
         this.events = events;
         this.counts = counts;
-        this.verdict = verdict;
+        this.latestOverview = latestOverview;
         this.plan = plan;
-        this.unfollow = events.witness(this::heard);
-        verdict.follow(_ -> receiverWorkers.values().forEach(ReceiverWorker::verdictChanged));
+        this.unfollow = events.witness(this::onEvent);
+        latestOverview.follow(_ -> receiverWorkers.values().forEach(ReceiverWorker::overviewChanged));
     }
 
     private Optional<FiringAlerts> alerts() {
@@ -65,7 +65,8 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
                 .filter(service -> service.allMuted().isPresent())
                 .map(service -> service.service().name().value())
                 .collect(Collectors.toSet());
-        return verdict.get()
+        return latestOverview
+                .get()
                 .map(overview -> new FiringAlerts(
                         overview,
                         muted::contains,
@@ -74,7 +75,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
 
     /** Takes the link to the peers, whose stage is made after this one. */
     public void shareWith(PeerNotificationExchange peers) {
-        link = peers;
+        exchange = peers;
     }
 
     /** Returns what the peers are told about the receivers. */
@@ -97,12 +98,12 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
     }
 
     /** Passes the receivers an event that is not for the log. */
-    public void tell(Event event) {
-        heard(new RecordedEvent(0, clock.instant(), event));
+    public void emit(Event event) {
+        onEvent(new RecordedEvent(0, clock.instant(), event));
     }
 
-    private void heard(RecordedEvent event) {
-        receiverWorkers.values().forEach(worker -> worker.heard(event));
+    private void onEvent(RecordedEvent event) {
+        receiverWorkers.values().forEach(worker -> worker.onEvent(event));
     }
 
     @Override
@@ -129,7 +130,7 @@ public final class NotificationDispatcher implements Stage, DiagnosticsProvider 
         ReceiverWorker known = receiverWorkers.get(receiver.name());
         if (known == null) {
             counts.begin(receiver.name());
-            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alerts, () -> link);
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts, this::alerts, () -> exchange);
         }
         if (!known.receiver().equals(receiver)) {
             known.change(receiver);

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /** Delivers one message to one receiver, in that receiver's format and within a deadline. */
 public final class NotificationSender {
-    private static final int MAX_TOLD = 220;
+    private static final int MAX_TEXT = 220;
     private static final Duration HTTP_DEADLINE = Duration.ofSeconds(5);
     // Mail gets a longer deadline, because servers make unknown clients wait for the greeting; postscreen takes six
     // seconds.
@@ -60,37 +60,39 @@ public final class NotificationSender {
         ReceiverSecretReader secrets = new ReceiverSecretReader();
         Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
         return switch (attempt(delivery, receiver, secrets, within)) {
-            case DeliveryOutcome.Delivered taken -> new DeliveryOutcome.Delivered(told(taken.words(), secrets));
+            case DeliveryOutcome.Delivered taken -> new DeliveryOutcome.Delivered(redacted(taken.text(), secrets));
             case DeliveryOutcome.PartlyDelivered partly -> partly;
             case DeliveryOutcome.Failed failed ->
                 new DeliveryOutcome.Failed(
-                        told(failed.words(), secrets) + remedy(failed.words()), failed.retryAfter(), failed.failure());
+                        redacted(failed.text(), secrets) + remedy(failed.text()),
+                        failed.retryAfter(),
+                        failed.failure());
         };
     }
 
-    private static String remedy(String words) {
-        if (words.startsWith("HTTP 401") || words.startsWith("HTTP 403")) {
+    private static String remedy(String text) {
+        if (text.startsWith("HTTP 401") || text.startsWith("HTTP 403")) {
             return "; renew its token, or the URL that contains the token";
         }
-        if (words.startsWith("HTTP 404") || words.startsWith("HTTP 410")) {
+        if (text.startsWith("HTTP 404") || text.startsWith("HTTP 410")) {
             return "; it may have been deleted: correct its URL";
         }
-        if (words.startsWith("AUTH ")) {
+        if (text.startsWith("AUTH ")) {
             return "; correct user and password_file";
         }
-        return words.contains("SSL") ? "; check that its certificate is valid, and signed by a CA in 'ca'" : "";
+        return text.contains("SSL") ? "; check that its certificate is valid, and signed by a CA in 'ca'" : "";
     }
 
     /**
      * Removes secrets from a receiver's response and then shortens it. In the other order, part of a secret could
      * remain.
      */
-    static String told(String words, ReceiverSecretReader secrets) {
-        String clean = secrets.without(words);
+    static String redacted(String text, ReceiverSecretReader secrets) {
+        String clean = secrets.without(text);
         // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
         // and that filter could hide a file name in it.
         return PrintableText.line(
-                clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, MAX_TOLD);
+                clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, MAX_TEXT);
     }
 
     private DeliveryOutcome attempt(
@@ -103,9 +105,9 @@ public final class NotificationSender {
             DeliveryOutcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
             return receiver.target() instanceof Webhook ? outcome : HttpPost.ofMessagingService(outcome);
         } catch (IOException failed) {
-            return DeliveryOutcome.Failed.because(VertxHttpClient.words(failed));
+            return DeliveryOutcome.Failed.because(VertxHttpClient.describe(failed));
         } catch (IllegalArgumentException impossible) {
-            return DeliveryOutcome.Failed.because("cannot be sent: " + VertxHttpClient.words(impossible));
+            return DeliveryOutcome.Failed.because("cannot be sent: " + VertxHttpClient.describe(impossible));
         }
     }
 

@@ -18,7 +18,7 @@ record NotificationWithIdempotencyKey(NotificationMessage message, UUID id) {
      * content is unchanged.
      */
     NotificationWithIdempotencyKey retry(NotificationMessage now) {
-        return now.items().equals(message.items()) && now.missed() == message.missed()
+        return now.lines().equals(message.lines()) && now.missed() == message.missed()
                 ? new NotificationWithIdempotencyKey(now, id)
                 : first(now);
     }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.secret.SecretFile;
 
 /** Reads the secrets of one delivery, anew each time, and keeps them out of whatever is said about it. */
 final class ReceiverSecretReader {
-    private static final int MAX = 4_096;
+    private static final int MAX_SECRET = 4_096;
     private static final int MIN_TO_HIDE = 4;
 
     private final Set<String> read = new HashSet<>();
@@ -22,7 +22,7 @@ final class ReceiverSecretReader {
      * @throws IOException with a message that names the file but not its content
      */
     String secret(Path file) throws IOException {
-        String line = SecretFile.line(file, MAX).strip();
+        String line = SecretFile.line(file, MAX_SECRET).strip();
         if (line.chars().anyMatch(Character::isISOControl)) {
             throw new IOException(file + ": no secret in its first line");
         }

@@ -41,7 +41,7 @@ final class ReceiverWorker implements AutoCloseable {
     // The queue must hold a mass failure of 1,000 backends, plus the events that arrive during a delivery of 30 s.
     private static final int QUEUE = 4_096;
     private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
-    private static final Duration MAX_TURN = Duration.ofMinutes(5);
+    private static final Duration MAX_ITERATION = Duration.ofMinutes(5);
 
     private final NotificationSender sender;
     private final InstantSource clock;
@@ -54,10 +54,10 @@ final class ReceiverWorker implements AutoCloseable {
     private final AtomicReference<@Nullable Predicate<NotificationTracker.Listed>> listed = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
     private final PeriodicWorker worker;
-    private final DeliveryFailureReporter fault;
-    private final Supplier<PeerNotificationExchange> link;
-    private final FleetNotificationLock sendingTurn;
-    private final ReceiverFingerprint identity = new ReceiverFingerprint();
+    private final DeliveryFailureReporter failureReporter;
+    private final Supplier<PeerNotificationExchange> exchange;
+    private final FleetNotificationLock lock;
+    private final ReceiverFingerprint fingerprint = new ReceiverFingerprint();
     private volatile Optional<AlertDeliveryReport> report = Optional.empty();
     private volatile NotificationReceiver receiver;
     // This field and the following ones are used only by the worker's thread.
@@ -73,8 +73,8 @@ final class ReceiverWorker implements AutoCloseable {
             EventSink events,
             DeliveryCounts counts,
             Supplier<Optional<FiringAlerts>> alerts,
-            Supplier<PeerNotificationExchange> link) {
-        this.link = link;
+            Supplier<PeerNotificationExchange> exchange) {
+        this.exchange = exchange;
         this.alerts = alerts;
         this.receiver = receiver;
         this.followed = receiver;
@@ -82,11 +82,11 @@ final class ReceiverWorker implements AutoCloseable {
         this.clock = clock;
         this.events = events;
         this.counts = counts;
-        this.fault = new DeliveryFailureReporter(receiver.name(), events);
-        this.sendingTurn = new FleetNotificationLock(node);
+        this.failureReporter = new DeliveryFailureReporter(receiver.name(), events);
+        this.lock = new FleetNotificationLock(node);
         this.tracker = new NotificationTracker(node, ReceiverEventFilter.of(receiver), clock.instant());
         this.worker = new PeriodicWorker(
-                "notify-" + receiver.name(), MAX_TURN, MAX_SLEEP, Duration.ZERO, this::turn, this::failed);
+                "notify-" + receiver.name(), MAX_ITERATION, MAX_SLEEP, Duration.ZERO, this::iterate, this::failed);
         worker.start();
     }
 
@@ -99,7 +99,7 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     Optional<Cause> cause() {
-        return fault.cause();
+        return failureReporter.cause();
     }
 
     /** Returns what the peers are told; empty for a receiver that hears from every node. */
@@ -108,7 +108,7 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     /** Queues an event for the receiver, without blocking. */
-    void heard(RecordedEvent event) {
+    void onEvent(RecordedEvent event) {
         if (ReceiverEventFilter.of(receiver).concerns(event.event())) {
             if (!queue.offer(event)) {
                 overflowed.incrementAndGet();
@@ -137,30 +137,30 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     /** Has the overview read again, without blocking. */
-    void verdictChanged() {
+    void overviewChanged() {
         worker.wake();
     }
 
-    private Duration turn() throws InterruptedException {
+    private Duration iterate() throws InterruptedException {
         applyUpdates();
         Instant now = clock.instant();
-        Optional<Instant> judgeAgain = alerts.get().flatMap(present -> tracker.judged(present, now));
-        Optional<String> place = identity.of(followed.target());
+        Optional<Instant> judgeAgain = alerts.get().flatMap(present -> tracker.onAlerts(present, now));
+        Optional<String> place = fingerprint.of(followed.target());
         if (!place.equals(report.map(AlertDeliveryReport::receiver))) {
             tracker.moved();
         }
         Map<String, AlertDeliveryReport> peers =
-                place.map(link.get().peers().get()::reportsOn).orElse(Map.of());
+                place.map(exchange.get().peers().get()::reportsOn).orElse(Map.of());
         tracker.compare(peers.values(), now);
         if (retries.filter(last -> !last.at().plus(UNTIL_A_TRIAL).isAfter(now)).isPresent()) {
             tryAgain(now);
         }
-        if (sendingTurn.take(due(now), peers, now)) {
+        if (lock.take(due(now), peers, now)) {
             send(now);
-            sendingTurn.end();
+            lock.end();
         }
-        publish(place.map(id -> new AlertDeliveryReport(id, sendingTurn.ticket(), tracker.delivered(now))));
-        return sendingTurn.isAnnounced() && !peers.isEmpty()
+        publish(place.map(id -> new AlertDeliveryReport(id, lock.ticket(), tracker.delivered(now))));
+        return lock.isAnnounced() && !peers.isEmpty()
                 ? WHILE_ANNOUNCED
                 : sleep(judgeAgain, place.isPresent() && !tracker.isIdle() ? WHILE_OPEN : MAX_SLEEP);
     }
@@ -177,13 +177,13 @@ final class ReceiverWorker implements AutoCloseable {
     private void publish(Optional<AlertDeliveryReport> present) {
         if (!present.equals(report)) {
             report = present;
-            link.get().changed().run();
+            exchange.get().changed().run();
         }
     }
 
     private void tryAgain(Instant now) {
-        if (fault.cause().isPresent()) {
-            tracker.ensureMessage(fault.recovery(), now);
+        if (failureReporter.cause().isPresent()) {
+            tracker.ensureMessage(failureReporter.recovery(), now);
         }
     }
 
@@ -196,7 +196,7 @@ final class ReceiverWorker implements AutoCloseable {
     /** Applies the events and the configuration changes that have arrived since the last iteration. */
     private void applyUpdates() {
         for (RecordedEvent next = queue.poll(); next != null; next = queue.poll()) {
-            tracker.heard(next.event(), next.at());
+            tracker.onEvent(next.event(), next.at());
         }
         Optional.ofNullable(inherited.getAndSet(null)).ifPresent(open -> tracker.resume(open, clock.instant()));
         long lost = overflowed.getAndSet(0);
@@ -219,7 +219,7 @@ final class ReceiverWorker implements AutoCloseable {
 
     private void send(Instant now) throws InterruptedException {
         NotificationMessage message = tracker.message(now);
-        if (message.items().isEmpty() && message.missed() == 0) {
+        if (message.lines().isEmpty() && message.missed() == 0) {
             return;
         }
         NotificationWithIdempotencyKey delivery = undelivered
@@ -229,12 +229,12 @@ final class ReceiverWorker implements AutoCloseable {
             case DeliveryOutcome.Delivered taken -> {
                 markDelivered(message);
                 counts.delivered(receiver.name());
-                fault.ends(clock.instant());
+                failureReporter.ends(clock.instant());
             }
             case DeliveryOutcome.PartlyDelivered partly -> {
                 markDelivered(message);
                 counts.failed(receiver.name());
-                fault.begins(partly.words() + "; the message is not sent again", now);
+                failureReporter.begins(partly.text() + "; the message is not sent again", now);
             }
             case DeliveryOutcome.Failed failed -> {
                 undelivered = Optional.of(delivery);
@@ -243,14 +243,14 @@ final class ReceiverWorker implements AutoCloseable {
                         retries.map(DeliveryRetrySchedule::failures).orElse(0) + 1, failed, clock.instant());
                 retries = Optional.of(next);
                 if (next.isFault()) {
-                    fault.begins(failed.words() + "; Outrider retries, and keeps the pending alerts", now);
+                    failureReporter.begins(failed.text() + "; Outrider retries, and keeps the pending alerts", now);
                 }
             }
         }
     }
 
     private void markDelivered(NotificationMessage message) {
-        tracker.told(message);
+        tracker.markNotified(message);
         undelivered = Optional.empty();
         retries = Optional.empty();
     }

@@ -40,26 +40,27 @@ final class SmtpSender {
      * @param node this node's name, for the SMTP greeting
      * @throws IOException when the password cannot be read
      */
-    Future<DeliveryOutcome> send(Email how, Optional<Path> ca, MailText text, String node, ReceiverSecretReader secrets)
+    Future<DeliveryOutcome> send(
+            Email email, Optional<Path> ca, MailText text, String node, ReceiverSecretReader secrets)
             throws IOException {
-        MailConfig config = config(how, ca, node, secrets);
+        MailConfig config = config(email, ca, node, secrets);
         MailMessage mail = new MailMessage()
-                .setFrom(how.from())
-                .setTo(how.to())
+                .setFrom(email.from())
+                .setTo(email.to())
                 .setSubject(text.subject())
                 .setText(text.body())
                 .addHeader("Auto-Submitted", "auto-generated");
-        return resolver.answering(vertx, how.server(), deadline)
+        return resolver.answering(vertx, email.server(), deadline)
                 .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
                 .<DeliveryOutcome>map(sent -> new DeliveryOutcome.Delivered(
-                        "accepted by " + how.server() + " for " + String.join(", ", sent.getRecipients())))
+                        "accepted by " + email.server() + " for " + String.join(", ", sent.getRecipients())))
                 .recover(SmtpSender::refusal)
                 .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static Future<DeliveryOutcome> refusal(Throwable failed) {
         return failed instanceof SMTPException
-                ? Future.succeededFuture(DeliveryOutcome.Failed.refused(VertxHttpClient.words(failed)))
+                ? Future.succeededFuture(DeliveryOutcome.Failed.refused(VertxHttpClient.describe(failed)))
                 : Future.failedFuture(failed);
     }
 
@@ -71,10 +72,10 @@ final class SmtpSender {
                 .onComplete(done -> client.close());
     }
 
-    private static MailConfig config(Email how, Optional<Path> ca, String node, ReceiverSecretReader secrets)
+    private static MailConfig config(Email email, Optional<Path> ca, String node, ReceiverSecretReader secrets)
             throws IOException {
         MailConfig config = new MailConfig()
-                .setPort(how.server().port())
+                .setPort(email.server().port())
                 .setOwnHostname(node)
 
                 // XOAUTH2 is left out, or the password would first be sent as its token, which spoils the login that
@@ -82,17 +83,17 @@ final class SmtpSender {
                 .setAuthMethods("PLAIN LOGIN CRAM-MD5 CRAM-SHA1 CRAM-SHA256 DIGEST-MD5 NTLM")
                 .setKeepAlive(false)
                 .setMaxPoolSize(1)
-                .setLogin(how.login().isPresent() ? LoginOption.REQUIRED : LoginOption.DISABLED);
-        switch (how.tls()) {
+                .setLogin(email.login().isPresent() ? LoginOption.REQUIRED : LoginOption.DISABLED);
+        switch (email.tls()) {
             case STARTTLS -> config.setStarttls(StartTLSOptions.REQUIRED);
             case TLS -> config.setSsl(true).setStarttls(StartTLSOptions.DISABLED);
             case NONE -> config.setStarttls(StartTLSOptions.DISABLED);
         }
         config.setHostnameVerificationAlgorithm("HTTPS")
                 .setSslEngineOptions(
-                        new ExpectedHostnameVerification(how.server().host()));
-        if (how.login().isPresent()) {
-            LoginCredentials login = how.login().get();
+                        new ExpectedHostnameVerification(email.server().host()));
+        if (email.login().isPresent()) {
+            LoginCredentials login = email.login().get();
             config.setUsername(login.user().orElseThrow()).setPassword(secrets.secret(login.passwordFile()));
         }
         config.setTrustOptions(SystemTrustManager.options(ca));

@@ -133,7 +133,7 @@ class CertificateOrderingStageTest {
         nodes.forEach(CertificateOrderingStageTest::awaitCertificate);
 
         assertThat(nodes).allSatisfy(node -> {
-            assertThat(node.held()).extracting(held -> held.facts().names()).containsExactly(DOMAIN);
+            assertThat(node.held()).extracting(held -> held.metadata().names()).containsExactly(DOMAIN);
             assertThat(node.told("certificate_order_failed")).isEmpty();
         });
         eventually(() -> assertThat(named.texts("_acme-challenge.example.org")).isEmpty());
@@ -167,7 +167,7 @@ class CertificateOrderingStageTest {
     }
 
     private static void renew(OrderingNode node, CertificateWithKey held) {
-        await().until(() -> Instant.now().isAfter(held.facts().notBefore().plusSeconds(1)));
+        await().until(() -> Instant.now().isAfter(held.metadata().notBefore().plusSeconds(1)));
         assertThat(node.orders().renew(Optional.of("shop.example.org"))).containsExactly(DOMAIN);
         eventually(() -> assertThat(node.held()).hasSize(1).doesNotContain(held));
     }
@@ -185,7 +185,7 @@ class CertificateOrderingStageTest {
         eventually(() -> assertThat(node.orders().orders()).singleElement().satisfies(order -> {
             assertThat(order.state()).isEmpty();
             assertThat(order.due().orElseThrow())
-                    .isBefore(node.held().getFirst().facts().notAfter());
+                    .isBefore(node.held().getFirst().metadata().notAfter());
         }));
         assertThat(pebble.issued()).isOne();
     }
@@ -221,7 +221,7 @@ class CertificateOrderingStageTest {
         birch.start();
 
         eventually(() -> assertThat(birch.held())
-                .extracting(held -> held.facts().names())
+                .extracting(held -> held.metadata().names())
                 .containsExactly(DOMAIN));
         eventually(() -> assertThat(birch.orders().orders()).isEmpty());
         assertThat(pebble.issued()).isOne();
@@ -293,7 +293,7 @@ class CertificateOrderingStageTest {
     private static void awaitCertificateFor(OrderingNode node, String host) {
         eventually(() -> assertThat(node.held())
                 .as(node.events::toString)
-                .anyMatch(held -> held.facts().names().covers(host)));
+                .anyMatch(held -> held.metadata().names().covers(host)));
     }
 
     @Test

@@ -76,7 +76,7 @@ class ChallengeThroughTraefikTest {
         return path.startsWith(AcmeChallengeRelayRouters.PATH) ? said.strip() : said.replaceFirst("(?s)^\\D*", "");
     }
 
-    private static List<String> visits(TraefikProcess traefik) {
+    private static List<String> responses(TraefikProcess traefik) {
         return Stream.of("GET", "POST")
                 .map(method -> curl(traefik, method, "/cart/a%20b?item=7"))
                 .toList();
@@ -115,8 +115,8 @@ class ChallengeThroughTraefikTest {
                         .start()) {
             traefik.awaitRouter("ready");
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> !visits(traefik).getFirst().startsWith("404"));
-            List<String> before = visits(traefik);
+                    .until(() -> !responses(traefik).getFirst().startsWith("404"));
+            List<String> before = responses(traefik);
             AcmeChallengeReachability path =
                     new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
             listener.answerFor(Map.of(HOST, "account"), path);
@@ -129,7 +129,7 @@ class ChallengeThroughTraefikTest {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(curl(traefik, "GET", AcmeChallengeRelayRouters.PATH + TOKEN))
                             .isEqualTo(TOKEN + ".account 200"));
-            assertThat(visits(traefik)).isEqualTo(before);
+            assertThat(responses(traefik)).isEqualTo(before);
         } finally {
             vertx.close();
         }

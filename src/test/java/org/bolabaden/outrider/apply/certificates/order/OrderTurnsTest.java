@@ -66,7 +66,7 @@ class OrderTurnsTest {
     }
 
     @Test
-    void theNodeThatOrderedRenewsInTheAuthoritysWindowFreeOfLimits() {
+    void theNodeThatOrderedRenewsInTheCasWindowFreeOfLimits() {
         fleet.run(Duration.ofDays(100));
 
         assertThat(ca.issues).extracting(Issue::exempt).containsExactly(false, true, true, true);
@@ -305,7 +305,7 @@ class OrderTurnsTest {
 
     @ParameterizedTest
     @CsvSource({"app%d.example.org, this domain has had 40", "www.example%d.org, the fleet has had 100"})
-    void ofMoreNamesThanABudgetEachIsIssuedOrNamesTheBudget(String pattern, String budget) {
+    void ofMoreNamesThanARateLimitEachIsIssuedOrNamesTheRateLimit(String pattern, String rateLimit) {
         fleet.nodes.stream().skip(3).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 103)
                 .mapToObj(n -> new RequiredCertificate(CertificateNames.of(pattern.formatted(n)), false))
@@ -318,7 +318,7 @@ class OrderTurnsTest {
                         .hasSize(103)
                         .filteredOn(order -> !node.held.containsKey(order.names()))
                         .isNotEmpty()
-                        .allMatch(order -> order.state().startsWith(budget)));
+                        .allMatch(order -> order.state().startsWith(rateLimit)));
     }
 
     @Test
@@ -339,7 +339,7 @@ class OrderTurnsTest {
     }
 
     @Test
-    void ordersThatAreUnderWayStayAnnouncedAndGetNoMoreCertificatesThanTheBudgetHas() {
+    void ordersThatAreUnderWayStayAnnouncedAndGetNoMoreCertificatesThanTheRateLimitHas() {
         SimulatedOrderer node = new OrderingFleet(1, Duration.ofDays(90), 1).nodes.getFirst();
         OrderPlanner planner = node.planner;
         Instant now = OrderingFleet.BEGIN;
@@ -355,7 +355,7 @@ class OrderTurnsTest {
         int issued = 0;
         for (; !planner.underWay().isEmpty(); issued++) {
             CertificateNames names = planner.underWay().iterator().next();
-            planner.asking(names);
+            planner.issuing(names);
             planner.issued(names, Optional.empty(), false, now);
             if (planner.needsClaim(now)) {
                 planner.claim(now);

@@ -58,8 +58,8 @@ public final class OrderingFleet {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
             step();
-            Instant next = up().stream().map(node -> node.next(now)).reduce(end, TimeMinMax::least);
-            now = TimeMinMax.greatest(next, now.plusSeconds(1));
+            Instant next = up().stream().map(node -> node.next(now)).reduce(end, TimeMinMax::min);
+            now = TimeMinMax.max(next, now.plusSeconds(1));
             watcher.run();
         }
     }

@@ -138,7 +138,9 @@ final class OrderingNode implements AutoCloseable, PeerCertificateSource {
     }
 
     private void tellPeers() {
-        peers.stream().flatMap(peer -> Stream.ofNullable(peer.certificates)).forEach(CertificateSyncStage::heard);
+        peers.stream()
+                .flatMap(peer -> Stream.ofNullable(peer.certificates))
+                .forEach(CertificateSyncStage::peersChanged);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.apply.certificates.order.acme.CaFront;
 import org.bolabaden.outrider.apply.certificates.order.acme.PebbleServer;
 import org.bolabaden.outrider.apply.dns.update.NamedServer;
@@ -153,7 +153,7 @@ class OtherCasTest {
 
     @Test
     void aBoundAccountIsRegisteredBeforeAnyOrderAndNeverLookedUpAgain() throws Exception {
-        Path key = Files.writeString(directory.resolve("eab.key"), Authority.EXTERNAL_KEY);
+        Path key = Files.writeString(directory.resolve("eab.key"), PebbleCa.EXTERNAL_KEY);
         pebble.bindBy(key);
         start();
         await().until(() -> Files.exists(directory.resolve("alder/state/certificates/orders/account.json")));
@@ -174,7 +174,7 @@ class OtherCasTest {
         assertThat(awaitEvent("certificate_account_failed"))
                 .contains("the CA refused", "certificates.external_account");
 
-        Files.writeString(key, Authority.EXTERNAL_KEY);
+        Files.writeString(key, PebbleCa.EXTERNAL_KEY);
         node.serve(List.of(SITE));
 
         awaitCertificateOfTheFirstOrder();

@@ -99,7 +99,7 @@ final class SimulatedOrderer {
         if (!ca.down) {
             held.values().forEach(one -> windows.computeIfAbsent(one.fingerprint(), any -> ca.window(one)));
         }
-        planner.see(new OrderPlannerInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
+        planner.update(new OrderPlannerInput(wanted, Map.copyOf(held), ofPeers, peers, Map.copyOf(windows)), time(now));
     }
 
     /**
@@ -135,7 +135,7 @@ final class SimulatedOrderer {
             Optional<CertificateMetadata> replaces =
                     before.filter(old -> old.origin().node().equals(name));
             CertificateMetadata issued = ca.order(name, names, replaces, now);
-            planner.asking(names);
+            planner.issuing(names);
             if (diesAfterIssue) {
                 diesAfterIssue = false;
                 die();
@@ -153,6 +153,6 @@ final class SimulatedOrderer {
     Instant next(Instant now) {
         return planner.work(time(now)).values().stream()
                 .map(at -> now.plus(Duration.between(time(now), at)))
-                .reduce(nextQuestion, TimeMinMax::least);
+                .reduce(nextQuestion, TimeMinMax::min);
     }
 }

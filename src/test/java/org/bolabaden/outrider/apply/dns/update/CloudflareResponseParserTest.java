@@ -14,7 +14,8 @@ class CloudflareResponseParserTest {
     private static String refusal(String body) {
         ZoneException refused = catchThrowableOfType(
                 ZoneException.class,
-                () -> CloudflareResponseParser.judge(new VertxHttpClient.Answer(403, Optional.empty(), body), SECRETS));
+                () -> CloudflareResponseParser.parse(
+                        new VertxHttpClient.Response(403, Optional.empty(), body), SECRETS));
         return String.valueOf(refused.getMessage());
     }
 

@@ -226,12 +226,12 @@ class CloudflareZoneTest {
 
     @Test
     void aNodeKeepsToAQuarterOfTheLimit() {
-        CloudflareRateLimiter budget = new CloudflareRateLimiter(3, Duration.ofSeconds(300));
+        CloudflareRateLimiter rateLimiter = new CloudflareRateLimiter(3, Duration.ofSeconds(300));
 
-        assertThat(budget.reserve(0)).isZero();
-        assertThat(budget.reserve(1)).isZero();
-        assertThat(budget.reserve(2)).isZero();
-        assertThat(budget.reserve(3)).isEqualTo(Duration.ofSeconds(300).toNanos() - 3);
-        assertThat(budget.reserve(Duration.ofSeconds(300).toNanos())).isZero();
+        assertThat(rateLimiter.reserve(0)).isZero();
+        assertThat(rateLimiter.reserve(1)).isZero();
+        assertThat(rateLimiter.reserve(2)).isZero();
+        assertThat(rateLimiter.reserve(3)).isEqualTo(Duration.ofSeconds(300).toNanos() - 3);
+        assertThat(rateLimiter.reserve(Duration.ofSeconds(300).toNanos())).isZero();
     }
 }

@@ -56,13 +56,14 @@ class DnsRecordsStageTest {
     @BeforeEach
     void start() throws Exception {
         api = new CloudflareStandIn();
-        records = recordsOf(() -> DnsRecordsStage.Belonging.MEMBER, _ -> Optional.of(Map.of()));
+        records = recordsOf(() -> DnsRecordsStage.Membership.MEMBER, _ -> Optional.of(Map.of()));
     }
 
-    private DnsRecordsStage recordsOf(Supplier<DnsRecordsStage.Belonging> belonging, MissingCertificateCheck unserved) {
+    private DnsRecordsStage recordsOf(
+            Supplier<DnsRecordsStage.Membership> belonging, MissingCertificateCheck unserved) {
         return new DnsRecordsStage(
-                new DnsRecordsStage.Seams("node1", () -> false, deaths::get, () -> 1),
-                new DnsRecordsStage.Fitness(belonging, unserved, Optional::empty),
+                new DnsRecordsStage.NodeInputs("node1", () -> false, deaths::get, () -> 1),
+                new DnsRecordsStage.HealthInputs(belonging, unserved, Optional::empty),
                 vertx,
                 Map.of("CF_API_TOKEN", CloudflareStandIn.TOKEN),
                 events::add,
@@ -113,7 +114,7 @@ class DnsRecordsStageTest {
     void aNodeWithoutAUsableCertificateStaysOutUntilItHasOne() {
         AtomicReference<Optional<Map<String, String>>> unserved = new AtomicReference<>(Optional.empty());
         AtomicInteger asked = new AtomicInteger();
-        records = recordsOf(() -> DnsRecordsStage.Belonging.MEMBER, names -> {
+        records = recordsOf(() -> DnsRecordsStage.Membership.MEMBER, names -> {
             asked.incrementAndGet();
             return unserved.get();
         });
@@ -123,7 +124,7 @@ class DnsRecordsStageTest {
         await().atMost(TIMEOUT).until(() -> asked.get() > 5);
         unserved.set(Optional.of(Map.of(NAME, "it has expired")));
         await().atMost(TIMEOUT)
-                .until(() -> records.status().flatMap(DnsStatus::looked).isPresent());
+                .until(() -> records.status().flatMap(DnsStatus::lastRead).isPresent());
         assertThat(api.changes()).isEmpty();
 
         unserved.set(Optional.of(Map.of()));
@@ -132,7 +133,8 @@ class DnsRecordsStageTest {
 
     @Test
     void aRemovedNodePublishesNoRecordAndWithdrawsTheOneThatItHas() {
-        AtomicReference<DnsRecordsStage.Belonging> belonging = new AtomicReference<>(DnsRecordsStage.Belonging.UNKNOWN);
+        AtomicReference<DnsRecordsStage.Membership> belonging =
+                new AtomicReference<>(DnsRecordsStage.Membership.UNKNOWN);
         AtomicInteger asked = new AtomicInteger();
         records = recordsOf(
                 () -> {
@@ -144,14 +146,14 @@ class DnsRecordsStageTest {
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
 
         await().atMost(TIMEOUT).until(() -> asked.get() > 5);
-        belonging.set(DnsRecordsStage.Belonging.REMOVED);
+        belonging.set(DnsRecordsStage.Membership.REMOVED);
         await().atMost(TIMEOUT)
-                .until(() -> records.status().flatMap(DnsStatus::looked).isPresent());
+                .until(() -> records.status().flatMap(DnsStatus::lastRead).isPresent());
         assertThat(api.changes()).isEmpty();
 
-        belonging.set(DnsRecordsStage.Belonging.MEMBER);
+        belonging.set(DnsRecordsStage.Membership.MEMBER);
         awaitRecords("203.0.113.1 outrider node=node1", "203.0.113.2 outrider node=node2");
-        belonging.set(DnsRecordsStage.Belonging.REMOVED);
+        belonging.set(DnsRecordsStage.Membership.REMOVED);
         awaitRecords("203.0.113.2 outrider node=node2");
     }
 
@@ -271,7 +273,7 @@ class DnsRecordsStageTest {
     private void awaitComplaint(String words) {
         await().atMost(TIMEOUT)
                 .until(() -> records.status()
-                        .flatMap(DnsStatus::complaint)
+                        .flatMap(DnsStatus::faultText)
                         .orElse("")
                         .contains(words));
     }

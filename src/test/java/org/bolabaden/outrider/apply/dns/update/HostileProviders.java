@@ -62,7 +62,7 @@ public final class HostileProviders {
                 input.length == 0 ? 200 : List.of(200, 200, 404, 429, 500, 403).get(input.length % 6);
         String body = new String(input, StandardCharsets.UTF_8);
         JsonNode response =
-                CloudflareResponseParser.judge(new VertxHttpClient.Answer(status, Optional.of(body), body), SECRETS);
+                CloudflareResponseParser.parse(new VertxHttpClient.Response(status, Optional.of(body), body), SECRETS);
         List<String> told = new ArrayList<>();
         for (JsonNode one : response.path("result")) {
             CloudflareResponseParser.record(one).map(ZoneRecord::toString).ifPresent(told::add);
@@ -71,7 +71,7 @@ public final class HostileProviders {
     }
 
     private static Reading message(TsigKey own, byte[] input) throws IOException {
-        DnsMessageCodec.Answer response = DnsMessageCodec.read(input);
+        DnsMessageCodec.Response response = DnsMessageCodec.read(input);
         for (DnsResourceRecord record : response.answers()) {
             RecordOwnerComment.read(record.text());
         }

@@ -40,7 +40,7 @@ class ProviderCallsTest {
     Path directory;
 
     private final Vertx vertx = Vertx.vertx();
-    private final VertxHttpClient http = DnsRecordsStage.caller(vertx);
+    private final VertxHttpClient http = DnsRecordsStage.httpClient(vertx);
     private final List<String> hosts = new CopyOnWriteArrayList<>();
     private HttpsServer server;
     private URI url;

@@ -205,22 +205,22 @@ class Rfc2136ZoneTest {
     @Test
     void anAliasStopsItsOwnNameAlone() throws Exception {
         List<String> names = List.of("alias.example.org", "free.example.org");
-        Map<RecordKey, DesiredRecord> wishes = names.stream()
+        Map<RecordKey, DesiredRecord> records = names.stream()
                 .collect(Collectors.toMap(
                         name -> new RecordKey(name, RecordType.A),
                         name -> new DesiredRecord.Present(InetAddress.ofLiteral("203.0.113.5"))));
 
-        List<DnsStatus.OfSet> sets = ZoneReconciler.look(
-                zone(), names, new DesiredRecords("node1", wishes, 60, false, false, Set.of()), ZonePlanner::plan);
+        List<DnsStatus.OfSet> sets = ZoneReconciler.readAndPlan(
+                zone(), names, new DesiredRecords("node1", records, 60, false, false, Set.of()), ZonePlanner::plan);
 
-        assertThat(sets).extracting(set -> set.plan().standing().word()).containsExactly("refused", "changing");
+        assertThat(sets).extracting(set -> set.plan().state().word()).containsExactly("refused", "changing");
         assertThat(sets.getFirst().plan().reason()).contains("CNAME");
     }
 
     private static List<DnsStatus.OfSet> settle(String name, String node, String address) throws Exception {
-        DesiredRecord wish = new DesiredRecord.Present(InetAddress.ofLiteral(address));
+        DesiredRecord desired = new DesiredRecord.Present(InetAddress.ofLiteral(address));
         DesiredRecords wanted =
-                new DesiredRecords(node, Map.of(new RecordKey(name, RecordType.A), wish), 60, false, true, Set.of());
+                new DesiredRecords(node, Map.of(new RecordKey(name, RecordType.A), desired), 60, false, true, Set.of());
         return new ZoneReconciler(
                         zone(), List.of(name), () -> wanted, ZonePlanner::plan, new RemovedNodeCleanup("", _ -> {}))
                 .run();

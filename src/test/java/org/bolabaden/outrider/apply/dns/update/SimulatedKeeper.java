@@ -21,7 +21,7 @@ public final class SimulatedKeeper {
 
     /** Brings the zone to what is wanted, as far as the rules let it. */
     public static Outcome look(DnsZoneClient zone, List<String> names, Supplier<DesiredRecords> wanted) {
-        ZoneReconciler.Witness nobody = new ZoneReconciler.Witness() {
+        ZoneReconciler.Listener nobody = new ZoneReconciler.Listener() {
             @Override
             public void read(List<DnsStatus.OfSet> sets) {
                 // The zone itself is looked at.

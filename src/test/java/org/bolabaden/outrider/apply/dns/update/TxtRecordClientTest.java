@@ -192,7 +192,7 @@ class TxtRecordClientTest {
                                 Optional.empty(),
                                 directory.resolve("secrets.env")),
                         Map.of("CF_API_TOKEN", CloudflareStandIn.TOKEN),
-                        DnsRecordsStage.caller(vertx),
+                        DnsRecordsStage.httpClient(vertx),
                         new CloudflareRateLimiter(100, Duration.ofSeconds(1))),
                 List.of("example.org"));
     }

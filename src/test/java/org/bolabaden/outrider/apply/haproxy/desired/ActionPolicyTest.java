@@ -99,9 +99,9 @@ class ActionPolicyTest {
         return file.start();
     }
 
-    private static ActionPolicy withFile(HaproxyProcess haproxy, RuntimeFacts facts) throws IOException {
+    private static ActionPolicy withFile(HaproxyProcess haproxy, RuntimeOverrides overrides) throws IOException {
         return new ActionPolicy(
-                haproxy.read(), BackendSettings.byBackend(Files.readString(haproxy.file()), false), facts);
+                haproxy.read(), BackendSettings.byBackend(Files.readString(haproxy.file()), false), overrides);
     }
 
     private static void assertEach(Stream<Case> cases, ActionPolicy policy) {
@@ -117,10 +117,11 @@ class ActionPolicyTest {
     void aBackendAllowsWhatItsFileAndItsSocketShowToBeSafe(HaproxyVersion version) throws IOException {
         try (HaproxyProcess haproxy = start(version)) {
             ActualState actual = haproxy.read();
-            RuntimeFacts tables = new RuntimeFacts(Set.of(), Map.of(), true);
+            RuntimeOverrides tables = new RuntimeOverrides(Set.of(), Map.of(), true);
 
             assertEach(CASES.stream(), withFile(haproxy, tables));
-            assertEach(CASES.stream().filter(Case::onSocket), new ActionPolicy(actual, Map.of(), RuntimeFacts.NONE));
+            assertEach(
+                    CASES.stream().filter(Case::onSocket), new ActionPolicy(actual, Map.of(), RuntimeOverrides.NONE));
             assertThat(CASES)
                     .allSatisfy(one -> assertThat(new ActionPolicy(actual, Map.of(), tables)
                                     .of(one.name, ActionChoices.NONE)
@@ -133,7 +134,7 @@ class ActionPolicyTest {
     @Test
     void theUserOptsInToWhatIsPossibleAndOutOfAnything() throws IOException {
         try (HaproxyProcess haproxy = start(HaproxyVersion.V3_2)) {
-            ActionPolicy policy = withFile(haproxy, RuntimeFacts.NONE);
+            ActionPolicy policy = withFile(haproxy, RuntimeOverrides.NONE);
 
             assertThat(policy.of("cookie", OPTED_IN).allowed()).isEqualTo(ALL);
             assertThat(policy.of("source", OPTED_IN).allowed()).containsExactly(MARK_DOWN, EJECT);
@@ -152,7 +153,7 @@ class ActionPolicyTest {
             haproxy.byHand("disable health plain/two");
             haproxy.byHand("set weight random/two 7");
             ActionPolicy policy =
-                    withFile(haproxy, new RuntimeFacts(Set.of(new ServerRef("random", "two")), Map.of(), false));
+                    withFile(haproxy, new RuntimeOverrides(Set.of(new ServerRef("random", "two")), Map.of(), false));
 
             assertThat(policy.of("plain", OPTED_IN).summary())
                     .isEqualTo("only watched, because the health check of plain/two is disabled");
@@ -167,7 +168,7 @@ class ActionPolicyTest {
             String later =
                     Files.readString(haproxy.file()).replace("backend plain\n", "backend plain\n  teleport on\n");
             ActionPolicy policy =
-                    new ActionPolicy(haproxy.read(), BackendSettings.byBackend(later, false), RuntimeFacts.NONE);
+                    new ActionPolicy(haproxy.read(), BackendSettings.byBackend(later, false), RuntimeOverrides.NONE);
 
             assertThat(policy.of("plain", ActionChoices.NONE).summary())
                     .isEqualTo("only watched, because Outrider does not know 'teleport'");

@@ -66,12 +66,12 @@ class DesiredStateCalculatorTest {
     }
 
     @Test
-    void aReadingWithoutNewsIsNotTranslatedAgain() {
+    void anUnchangedReadingIsNotTranslatedAgain() {
         Plan plan = plan(2);
         DesiredState first =
-                translator.desired(plan, reading(2, UP, 1), Set.of(), RuntimeFacts.NONE, UserHaproxyConfig.NONE);
+                translator.desired(plan, reading(2, UP, 1), Set.of(), RuntimeOverrides.NONE, UserHaproxyConfig.NONE);
 
-        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), RuntimeFacts.NONE, UserHaproxyConfig.NONE))
+        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), RuntimeOverrides.NONE, UserHaproxyConfig.NONE))
                 .isSameAs(first);
     }
 
@@ -80,14 +80,14 @@ class DesiredStateCalculatorTest {
         Plan plan = plan(1);
         ActualState reading = reading(1, UP, 1);
         assertThat(translator
-                        .desired(plan, reading, Set.of(), RuntimeFacts.NONE, UserHaproxyConfig.NONE)
+                        .desired(plan, reading, Set.of(), RuntimeOverrides.NONE, UserHaproxyConfig.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
                 .isEqualTo(Weight.ZERO);
 
         assertThat(translator
-                        .desired(plan, reading, Set.of(PEER), RuntimeFacts.NONE, UserHaproxyConfig.NONE)
+                        .desired(plan, reading, Set.of(PEER), RuntimeOverrides.NONE, UserHaproxyConfig.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
@@ -111,7 +111,7 @@ class DesiredStateCalculatorTest {
                 .mapToLong(_ -> {
                     long began = threads.getCurrentThreadCpuTime();
                     DesiredState desired = new DesiredStateCalculator(new HealthCheckTypeDetector())
-                            .desired(plan, reading, Set.of(), RuntimeFacts.NONE, UserHaproxyConfig.NONE);
+                            .desired(plan, reading, Set.of(), RuntimeOverrides.NONE, UserHaproxyConfig.NONE);
                     assertThat(desired.pools()).hasSize(2 * services);
                     return threads.getCurrentThreadCpuTime() - began;
                 })

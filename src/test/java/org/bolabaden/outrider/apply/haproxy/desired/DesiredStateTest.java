@@ -47,7 +47,7 @@ class DesiredStateTest {
         return ServerPlans.of(backend, Admin.READY, new Weight(70), role, Optional.empty(), "a test says so");
     }
 
-    private static Plan plan(boolean exclusive, Backend... backends) {
+    private static Plan plan(boolean singlePrimary, Backend... backends) {
         List<ServerPlan> servers =
                 Stream.of(backends).map(one -> planned(one, Role.ACTIVE)).toList();
         return new Plan(
@@ -55,7 +55,7 @@ class DesiredStateTest {
                 Map.of(
                         REDIS,
                         new ServicePlan(
-                                TestBackends.service(backends), servers, Optional.empty(), Map.of(), exclusive)));
+                                TestBackends.service(backends), servers, Optional.empty(), Map.of(), singlePrimary)));
     }
 
     private static Plan plan(Role role, Backend backend, Backend... others) {
@@ -79,7 +79,7 @@ class DesiredStateTest {
                 mapping,
                 state,
                 backups::contains,
-                RuntimeFacts.NONE,
+                RuntimeOverrides.NONE,
                 new HealthCheckTypeDetector(),
                 UserHaproxyConfig.NONE);
     }
@@ -107,8 +107,8 @@ class DesiredStateTest {
 
         assertThat(pools(plan(false, PEER)).getFirst().servers()).noneMatch(DesiredState.Server::backup);
         assertThat(pools(plan(true, OWN, PEER)).getFirst().servers()).noneMatch(DesiredState.Server::backup);
-        assertThat(pools(plan(true, OWN, PEER)).getFirst().exclusive()).isTrue();
-        assertThat(pools(plan(false, OWN, PEER)).getFirst().exclusive()).isFalse();
+        assertThat(pools(plan(true, OWN, PEER)).getFirst().singlePrimary()).isTrue();
+        assertThat(pools(plan(false, OWN, PEER)).getFirst().singlePrimary()).isFalse();
     }
 
     @Test

@@ -28,19 +28,19 @@ class BindAddressAvailabilityCheckTest {
     Path directory;
 
     @Test
-    void aPortThatAnotherProgramHoldsIsAProblemUnlessTheFileHasItAlready() throws Exception {
+    void aPortThatAnotherProgramHoldsIsAnErrorUnlessTheFileHasItAlready() throws Exception {
         Candidates candidates = new Candidates(directory);
         try (ServerSocket held = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             String text = "frontend a\n  bind 127.0.0.1:" + held.getLocalPort() + "\n";
 
-            assertThat(check().problems(List.of(candidates.builtin("a.cfg", text))))
+            assertThat(check().errors(List.of(candidates.builtin("a.cfg", text))))
                     .containsExactly(directory.resolve("a.cfg") + ": bind 127.0.0.1:" + held.getLocalPort()
                             + ": the port is in use by another program; stop that program, or give another port"
                             + " or address to"
                             + " bind");
 
             candidates.onDisk("a.cfg", text);
-            assertThat(check().problems(List.of(candidates.builtin("a.cfg", text))))
+            assertThat(check().errors(List.of(candidates.builtin("a.cfg", text))))
                     .isEmpty();
         }
     }
@@ -59,7 +59,7 @@ class BindAddressAvailabilityCheckTest {
                 .collect(Collectors.joining());
         List<CandidateOutput> candidates = List.of(new Candidates(directory).builtin("a.cfg", text));
         long before = readCalls();
-        check().problems(candidates);
+        check().errors(candidates);
         return readCalls() - before;
     }
 
@@ -69,27 +69,26 @@ class BindAddressAvailabilityCheckTest {
     }
 
     @Test
-    void anAddressOfAnotherMachineIsAProblem() {
+    void anAddressOfAnotherMachineIsAnError() {
         Candidates candidates = new Candidates(directory);
 
-        assertThat(check().problems(List.of(candidates.builtin(
+        assertThat(check().errors(List.of(candidates.builtin(
                         "a.cfg", "listen a\n\tbind 192.0.2.77:8080,[2001:db8::77]:8080 ssl crt x\n"))))
                 .hasSize(2)
-                .allMatch(problem -> problem.contains("is not an address of this machine"));
+                .allMatch(error -> error.contains("is not an address of this machine"));
     }
 
     @Test
-    void aBindOfTwoFilesOrOfOneTwiceIsAProblem() throws Exception {
+    void aBindOfTwoFilesOrOfOneTwiceIsAnError() throws Exception {
         Candidates candidates = new Candidates(directory);
         int port = FreePorts.next();
 
-        assertThat(check().problems(List.of(
+        assertThat(check().errors(List.of(
                         candidates.builtin("a.cfg", "bind :" + port + "\nbind *:" + port + "\n"),
                         candidates.builtin("b.cfg", "bind 0.0.0.0:" + port + "\nbind 127.0.0.1:" + port + "\n"))))
                 .hasSize(2)
-                .anyMatch(
-                        problem -> problem.contains("a.cfg: bind *:" + port + ": is bound twice, earlier in this file"))
-                .anyMatch(problem -> problem.contains("b.cfg: bind *:" + port + ": is bound twice, also in "));
+                .anyMatch(error -> error.contains("a.cfg: bind *:" + port + ": is bound twice, earlier in this file"))
+                .anyMatch(error -> error.contains("b.cfg: bind *:" + port + ": is bound twice, also in "));
     }
 
     @Test
@@ -127,18 +126,18 @@ class BindAddressAvailabilityCheckTest {
 
         assertThat(new BindAddressAvailabilityCheck(
                                 () -> OptionalLong.of(ProcessHandle.current().pid()))
-                        .problems(List.of(candidates.builtin("a.cfg", text))))
+                        .errors(List.of(candidates.builtin("a.cfg", text))))
                 .isEmpty();
         try (HaproxyProcess haproxy =
                 HaproxyProcess.of(HaproxyVersion.V2_6).backend("a").start()) {
             assertThat(new BindAddressAvailabilityCheck(() -> OptionalLong.of(haproxy.pid()))
-                            .problems(List.of(candidates.builtin("a.cfg", text))))
+                            .errors(List.of(candidates.builtin("a.cfg", text))))
                     .hasSize(1);
         }
     }
 
     @Test
-    void haproxysOwnSocketsAreNoProblemAndLoseNoConnection() throws Exception {
+    void haproxysOwnSocketsAreNoErrorAndLoseNoConnection() throws Exception {
         Candidates candidates = new Candidates(directory);
         AtomicBoolean over = new AtomicBoolean();
         try (ServerSocket backend = new ServerSocket(0, 500, InetAddress.getLoopbackAddress());
@@ -151,7 +150,7 @@ class BindAddressAvailabilityCheckTest {
             String text = "bind 127.0.0.1:" + haproxy.port("in") + "\n";
 
             for (int i = 0; i < 2_000; i++) {
-                assertThat(check().problems(List.of(candidates.builtin("a.cfg", text))))
+                assertThat(check().errors(List.of(candidates.builtin("a.cfg", text))))
                         .isEmpty();
             }
             over.set(true);

@@ -31,9 +31,9 @@ class HaproxySyntaxCheckTest {
         Candidates candidates = new Candidates(directory);
         CandidateOutput in = candidates.builtin("in.cfg", GOOD);
 
-        assertThat(check(version).problems(List.of(in, candidates.builtin("pool.cfg", "backend pool\n"))))
+        assertThat(check(version).errors(List.of(in, candidates.builtin("pool.cfg", "backend pool\n"))))
                 .isEmpty();
-        assertThat(check(version).problems(List.of(in)))
+        assertThat(check(version).errors(List.of(in)))
                 .singleElement()
                 .asString()
                 .contains("pool")
@@ -46,11 +46,11 @@ class HaproxySyntaxCheckTest {
         CandidateOutput bad = new Candidates(directory)
                 .builtin("bad.cfg", DEFAULTS + "backend a\n  bogus\n  server x 1.2.3.4:99999\n");
 
-        List<String> problems = check(version).problems(List.of(bad));
+        List<String> errors = check(version).errors(List.of(bad));
 
-        assertThat(problems)
-                .anyMatch(problem -> problem.startsWith(directory.resolve("bad.cfg") + ":6: unknown keyword 'bogus'"))
-                .allMatch(problem -> !problem.contains("\n") && !problem.contains("Fatal errors"))
+        assertThat(errors)
+                .anyMatch(error -> error.startsWith(directory.resolve("bad.cfg") + ":6: unknown keyword 'bogus'"))
+                .allMatch(error -> !error.contains("\n") && !error.contains("Fatal errors"))
                 .hasSizeBetween(1, 3);
     }
 
@@ -58,25 +58,24 @@ class HaproxySyntaxCheckTest {
     void aHundredFaultsAreToldAsTen() {
         String text = DEFAULTS + "backend a\n" + "  bogus\n".repeat(100);
 
-        assertThat(check(HaproxyVersion.V2_6).problems(List.of(new Candidates(directory).builtin("bad.cfg", text))))
+        assertThat(check(HaproxyVersion.V2_6).errors(List.of(new Candidates(directory).builtin("bad.cfg", text))))
                 .hasSizeLessThanOrEqualTo(10);
     }
 
     @Test
-    void warningsAloneAreNoProblemAndNothingToListenOnIsNone() {
+    void warningsAloneAreNoErrorAndNothingToListenOnIsNone() {
         Candidates candidates = new Candidates(directory);
 
-        assertThat(check(HaproxyVersion.V2_6)
-                        .problems(List.of(candidates.builtin("a.cfg", "backend a\n  mode http\n"))))
+        assertThat(check(HaproxyVersion.V2_6).errors(List.of(candidates.builtin("a.cfg", "backend a\n  mode http\n"))))
                 .isEmpty();
-        assertThat(check(HaproxyVersion.V2_6).problems(List.of(candidates.builtin("b.cfg", DEFAULTS))))
+        assertThat(check(HaproxyVersion.V2_6).errors(List.of(candidates.builtin("b.cfg", DEFAULTS))))
                 .isEmpty();
     }
 
     @Test
     void aTemplateWithItsOwnJudgeIsLeftToIt() {
         assertThat(check(HaproxyVersion.V2_6)
-                        .problems(List.of(new Candidates(directory).judgedByCommand("own.cfg", "bogus"))))
+                        .errors(List.of(new Candidates(directory).judgedByCommand("own.cfg", "bogus"))))
                 .isEmpty();
     }
 
@@ -85,7 +84,7 @@ class HaproxySyntaxCheckTest {
         HaproxySyntaxCheck check = new HaproxySyntaxCheck(
                 new ProcessRunner(), Duration.ofSeconds(5), Optional.of(directory.resolve("haproxy")));
 
-        assertThat(check.problems(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
+        assertThat(check.errors(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
                 .singleElement()
                 .asString()
                 .startsWith(directory.resolve("a.cfg").toString())
@@ -99,7 +98,7 @@ class HaproxySyntaxCheckTest {
         HaproxySyntaxCheck check =
                 new HaproxySyntaxCheck(new ProcessRunner(), Duration.ofMillis(200), Optional.of(program));
 
-        assertThat(check.problems(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
+        assertThat(check.errors(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
                 .singleElement()
                 .asString()
                 .contains("did not end within 200 ms");

@@ -103,7 +103,7 @@ class CopiedChecksTest {
     }
 
     private boolean passes(Backend server) {
-        return engine.probePatiently(server, Duration.ofSeconds(20))
+        return engine.probeWithTimeout(server, Duration.ofSeconds(20))
                 .toCompletableFuture()
                 .join()
                 .passed();

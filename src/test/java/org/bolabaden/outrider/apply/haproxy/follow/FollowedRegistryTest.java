@@ -109,7 +109,7 @@ class FollowedRegistryTest {
                 .map(backend -> backend.check().schedule().interval().toSeconds())
                 .containsExactly(9L, 5L);
         assertThat(backends)
-                .map(backend -> backend.check().tls().orElseThrow().desired())
+                .map(backend -> backend.check().tls().orElseThrow().enabled())
                 .containsExactly(true, false);
         assertThat(backends.getFirst().protocol().proxyProtocol()).isEqualTo(2);
         assertThat(backends.getLast().check().common().address()).contains("127.0.0.3");

@@ -36,8 +36,8 @@ class HaproxyServerReportFactoryTest {
     void aReportStaysTheSameWhileTheNextCheckRuns(
             HaproxyVersion version,
             String expected,
-            HaproxyServerReport.Answer response,
-            HaproxyServerReport.Question request)
+            HaproxyServerReport.Outcome response,
+            HaproxyServerReport.Purpose request)
             throws IOException {
         ServerRef ref = new ServerRef("redis", "one");
         try (ServerSocket server = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
@@ -54,8 +54,8 @@ class HaproxyServerReportFactoryTest {
                     .of(ref, Optional.empty())
                     .orElseThrow();
 
-            assertThat(between.response()).isEqualTo(response);
-            assertThat(between.request()).isEqualTo(request);
+            assertThat(between.outcome()).isEqualTo(response);
+            assertThat(between.purpose()).isEqualTo(request);
             assertThat(new HaproxyServerReportFactory(when(haproxy, ref, "* L7TOUT"), HaproxyCheckTimings.NONE)
                             .of(ref, Optional.of(between)))
                     .contains(between);

@@ -67,7 +67,7 @@ class HaproxyReloadTest {
         assertThat(haproxy.read().worker().pid()).isNotEqualTo(before);
         assertThat(haproxy.server(REDIS, "a:1").weight()).isEqualTo(33);
         assertThat(haproxy.server(REDIS, "b:2").admin()).isEqualTo(Admin.MAINT);
-        assertThat(driven.applier.proven())
+        assertThat(driven.reconcileLoop.proven())
                 .contains(new AppliedDesiredStateVersion(haproxy.read().worker().pid(), 1));
         assertThat(told).containsExactly(outcome);
     }
@@ -125,7 +125,7 @@ class HaproxyReloadTest {
             int weight = 0;
             while (!outcome.isDone()) {
                 weight = weight % 250 + 1;
-                driven.applier.submit(
+                driven.reconcileLoop.submit(
                         Plans.service(REDIS).ready("a", 1, weight).maint("b", 2).plan(++sequence));
                 java.util.concurrent.locks.LockSupport.parkNanos(2_000_000);
             }
@@ -254,7 +254,7 @@ class HaproxyReloadTest {
         assertThat(reload.missing("frontend in\nbackend redis-main\nfrontend fe:mail\nbackend mail from x\n"))
                 .containsExactly("frontend fe:mail", "backend mail");
         haproxy.kill();
-        eventually(() -> assertThat(driven.applier.actual()).isEmpty());
+        eventually(() -> assertThat(driven.reconcileLoop.actual()).isEmpty());
         assertThat(reload.missing("backend mail\n"))
                 .as("it reads the file when it starts")
                 .isEmpty();
@@ -347,7 +347,7 @@ class HaproxyReloadTest {
 
     private HaproxyReload reload(Optional<MasterSocket> master, Duration limit) {
         return new HaproxyReload(
-                Optional.of(haproxy.runtime()), master, Optional.of(driven.applier), runner, told::add, limit);
+                Optional.of(haproxy.runtime()), master, Optional.of(driven.reconcileLoop), runner, told::add, limit);
     }
 
     private static Template template(String... reload) {

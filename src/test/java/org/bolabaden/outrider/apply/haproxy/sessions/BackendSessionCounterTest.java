@@ -47,9 +47,9 @@ class BackendSessionCounterTest {
                         .start())) {
             MasterSocket master = new MasterSocket(driven.haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE);
             BackendSessionCounter all =
-                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.of(master), driven.applier);
+                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.of(master), driven.reconcileLoop);
             BackendSessionCounter present =
-                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.applier);
+                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.reconcileLoop);
             driven.apply(Plans.service(SITE).ready("a", 1).maint("b", 2).plan(1));
             try (TcpClient before = new TcpClient(driven.haproxy.port("in"))) {
                 assertThat(before.answered("x")).isTrue();
@@ -79,7 +79,8 @@ class BackendSessionCounterTest {
 
             try (TcpClient client = new TcpClient(driven.haproxy.port(SITE))) {
                 assertThat(client.answered("x")).isTrue();
-                assertCounted(new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.applier), 1);
+                assertCounted(
+                        new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.reconcileLoop), 1);
             }
         }
     }

@@ -101,7 +101,7 @@ class OldWorkerSessionLimitEnforcerTest {
         }
         haproxy = opened(builder.start());
         sweep = new OldWorkerSessionLimitEnforcer(haproxy.runtime(), master(), events::add);
-        sweep.turn(now);
+        sweep.sweepIfDue(now);
     }
 
     private MasterSocket master() {
@@ -110,7 +110,7 @@ class OldWorkerSessionLimitEnforcerTest {
 
     private void sweepAfter(Duration time) {
         now += time.toNanos();
-        sweep.turn(now);
+        sweep.sweepIfDue(now);
     }
 
     /** On a busy machine a worker may miss a sweep's deadline. */

@@ -18,8 +18,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Look;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Report;
+import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Search;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -70,7 +70,7 @@ class SessionShutdownSchedulePropertyTest {
             runUntil(now + happening.pauseMillis());
             SinglePrimaryBackends before = cuts.pools();
             SinglePrimaryBackends wanted = offering(happening.server());
-            cuts.want(wanted, nanos());
+            cuts.setDesired(wanted, nanos());
             expected.keySet().removeIf(ref -> !wanted.stale(ref));
             for (ServerRef left : wanted.left(before)) {
                 cuts.left(left, 0, true, nanos());
@@ -111,7 +111,7 @@ class SessionShutdownSchedulePropertyTest {
                     session.endsAt = Math.min(session.endsAt, now + session.how.endsAfterMillis());
                 }
             }
-            for (Report report : cuts.looked(new Look(current, old, true), nanos(), nanos())) {
+            for (Report report : cuts.searched(new Search(current, old, true), nanos(), nanos())) {
                 if (report instanceof Report.Done cut) {
                     ServerRef server = new ServerRef(POOL, cut.endpoint());
                     assertThat(current).doesNotContainKey(server);
@@ -154,11 +154,11 @@ class SessionShutdownSchedulePropertyTest {
 
         List<Long> since = world.looks.stream().map(at -> at - last).toList();
         assertThat(since)
-                .filteredOn(at -> at < SessionShutdownSchedule.LIVELY.toMillis())
+                .filteredOn(at -> at < SessionShutdownSchedule.FREQUENT.toMillis())
                 .hasSizeLessThan(45);
         List<Long> late = since.stream()
                 .filter(at ->
-                        at >= SessionShutdownSchedule.LIVELY.toMillis() + SessionShutdownSchedule.SWEEP.toMillis())
+                        at >= SessionShutdownSchedule.FREQUENT.toMillis() + SessionShutdownSchedule.SWEEP.toMillis())
                 .toList();
         for (int i = 1; i < late.size(); i++) {
             assertThat(late.get(i) - late.get(i - 1)).isGreaterThanOrEqualTo(SessionShutdownSchedule.SWEEP.toMillis());
@@ -183,15 +183,15 @@ class SessionShutdownSchedulePropertyTest {
     @Property(tries = 100)
     void whoeverDoesNotEndIsToldOnceAndNeverAsCut(@ForAll("lookDurations") long took, @ForAll boolean whole) {
         SessionShutdownSchedule cuts = new SessionShutdownSchedule();
-        cuts.want(offering(0), 0);
-        cuts.want(offering(1), 0);
+        cuts.setDesired(offering(0), 0);
+        cuts.setDesired(offering(1), 0);
         cuts.left(ref(0), 1, true, 0);
         List<Report> reports = new ArrayList<>();
         long now = 0;
         while (now < Duration.ofMinutes(2).toNanos()) {
             now += Math.max(0, cuts.dueIn(now));
-            Look look = new Look(whole ? Map.of(ref(0), 1) : Map.of(), Map.of(), whole);
-            reports.addAll(cuts.looked(look, now, now + took));
+            Search look = new Search(whole ? Map.of(ref(0), 1) : Map.of(), Map.of(), whole);
+            reports.addAll(cuts.searched(look, now, now + took));
             now += took;
         }
 

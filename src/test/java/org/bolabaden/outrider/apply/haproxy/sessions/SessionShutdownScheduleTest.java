@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
-import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Look;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Report;
+import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Search;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -24,7 +24,7 @@ class SessionShutdownScheduleTest {
     private static final ServerRef A = new ServerRef("redis", "node1:6379");
     private static final ServerRef B = new ServerRef("redis", "node2:6379");
     private static final ServerRef BY_HAND = new ServerRef("redis", "by-hand");
-    private static final Look NOTHING = new Look(Map.of(), Map.of(), true);
+    private static final Search NOTHING = new Search(Map.of(), Map.of(), true);
     private static final long SETTLED = SessionShutdownSchedule.SETTLED.toMillis();
     private static final long TIMEOUT = SessionShutdownSchedule.TIMEOUT.toMillis();
 
@@ -41,17 +41,17 @@ class SessionShutdownScheduleTest {
                         SERVICE, Map.of(A.server(), "a", B.server(), "b"), Set.of(server.server()))));
     }
 
-    private static Look current(ServerRef server, int sessions) {
-        return new Look(Map.of(server, sessions), Map.of(), true);
+    private static Search current(ServerRef server, int sessions) {
+        return new Search(Map.of(server, sessions), Map.of(), true);
     }
 
-    private static Look old(ServerRef server, String... sessions) {
-        return new Look(Map.of(), Map.of(server, Set.of(sessions)), true);
+    private static Search old(ServerRef server, String... sessions) {
+        return new Search(Map.of(), Map.of(server, Set.of(sessions)), true);
     }
 
     private void switched() {
-        cuts.want(offering(A), 0);
-        cuts.want(offering(B), 0);
+        cuts.setDesired(offering(A), 0);
+        cuts.setDesired(offering(B), 0);
     }
 
     private void switchedAndTold() {
@@ -59,8 +59,8 @@ class SessionShutdownScheduleTest {
         cuts.left(A, 0, true, 0);
     }
 
-    private List<Report> looked(Look look, double began, double ended) {
-        return cuts.looked(look, at(began), at(ended));
+    private List<Report> looked(Search look, double began, double ended) {
+        return cuts.searched(look, at(began), at(ended));
     }
 
     private double gapAfter(double began, double ended) {
@@ -127,7 +127,7 @@ class SessionShutdownScheduleTest {
     void thereIsNothingToLookForWithoutAnExclusivePool() {
         assertThat(cuts.idle()).isTrue();
 
-        cuts.want(offering(A), 0);
+        cuts.setDesired(offering(A), 0);
         assertThat(cuts.idle()).isFalse();
         assertThat(cuts.pools()).isEqualTo(offering(A));
     }
@@ -182,10 +182,10 @@ class SessionShutdownScheduleTest {
         switched();
         looked(NOTHING, 5_000, 5_000);
 
-        cuts.want(offering(B), at(6_000));
+        cuts.setDesired(offering(B), at(6_000));
         assertThat(cuts.dueIn(at(6_000))).isEqualTo(at(1_000));
 
-        cuts.want(offering(A), at(6_000));
+        cuts.setDesired(offering(A), at(6_000));
         assertThat(cuts.dueIn(at(6_000))).isZero();
     }
 
@@ -233,7 +233,7 @@ class SessionShutdownScheduleTest {
     @Test
     void sessionsThatAreLeftAreToldOnceAfterTenSeconds() {
         switchedAndTold();
-        Look left = new Look(Map.of(A, 2), Map.of(A, Set.of("x")), true);
+        Search left = new Search(Map.of(A, 2), Map.of(A, Set.of("x")), true);
 
         assertThat(looked(left, TIMEOUT - 1, TIMEOUT - 0.000001)).isEmpty();
         assertThat(looked(left, TIMEOUT, TIMEOUT))
@@ -248,7 +248,7 @@ class SessionShutdownScheduleTest {
     @Test
     void whenNobodyCanTellThatIsToldAndNotThatNobodyIsLeft() {
         switchedAndTold();
-        Look partly = new Look(Map.of(), Map.of(), false);
+        Search partly = new Search(Map.of(), Map.of(), false);
 
         assertThat(looked(partly, SETTLED, SETTLED)).isEmpty();
         assertThat(looked(partly, TIMEOUT, TIMEOUT))
@@ -278,7 +278,7 @@ class SessionShutdownScheduleTest {
     void sessionsOfThePrimaryAndOfAnOperatorsServerAreNobodysBusiness() {
         switched();
         cuts.left(B, 7, true, at(5_000));
-        looked(new Look(Map.of(B, 2, BY_HAND, 3), Map.of(B, Set.of("x")), true), 5_000, 5_000);
+        looked(new Search(Map.of(B, 2, BY_HAND, 3), Map.of(B, Set.of("x")), true), 5_000, 5_000);
 
         assertThat(looked(NOTHING, 10_000, 10_000)).isEmpty();
         assertThat(cuts.dueIn(at(10_000))).as("nothing was disturbed").isEqualTo(at(2_000));
@@ -288,7 +288,7 @@ class SessionShutdownScheduleTest {
     void aLookThatFoundNobodyBeginsNothing() {
         switched();
         looked(NOTHING, 1_000, 1_000);
-        looked(new Look(Map.of(A, 0), Map.of(A, Set.of()), true), 2_000, 2_000);
+        looked(new Search(Map.of(A, 0), Map.of(A, Set.of()), true), 2_000, 2_000);
 
         looked(current(A, 1), 2_700, 2_700);
 
@@ -301,7 +301,7 @@ class SessionShutdownScheduleTest {
     @Test
     void whoIsOfferedAgainIsCutNoMore() {
         switchedAndTold();
-        cuts.want(offering(A), at(100));
+        cuts.setDesired(offering(A), at(100));
 
         assertThat(looked(NOTHING, 2_000, 2_000)).isEmpty();
     }

@@ -35,7 +35,7 @@ final class SwitchedHaproxy implements AutoCloseable {
     final List<String> told = new CopyOnWriteArrayList<>();
     private final List<Long> applied = new CopyOnWriteArrayList<>();
     private final NonPrimarySessionCloser cutter;
-    private final HaproxyReconcileLoop applier;
+    private final HaproxyReconcileLoop reconcileLoop;
 
     /** One whose old workers can be reached, or not. */
     SwitchedHaproxy(HaproxyProcess haproxy, boolean master) throws IOException {
@@ -57,7 +57,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 applied.add(sequence);
             }
         };
-        applier = new HaproxyReconcileLoop(
+        reconcileLoop = new HaproxyReconcileLoop(
                 new RuntimeSocket(relay.address()),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
                 ServerOverridesBeforeRestart.NONE,
@@ -67,7 +67,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                 cutter,
                 Ticker.SYSTEM);
         cutter.start();
-        applier.start();
+        reconcileLoop.start();
     }
 
     private void told(Event event) {
@@ -90,7 +90,7 @@ final class SwitchedHaproxy implements AutoCloseable {
     }
 
     void submit(Plan plan) {
-        applier.submit(plan);
+        reconcileLoop.submit(plan);
     }
 
     /** Reloads, and waits for the new worker and for the master. */
@@ -124,7 +124,7 @@ final class SwitchedHaproxy implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        applier.close();
+        reconcileLoop.close();
         cutter.close();
         relay.close();
         haproxy.close();

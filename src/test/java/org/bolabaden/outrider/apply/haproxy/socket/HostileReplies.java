@@ -104,7 +104,7 @@ public final class HostileReplies {
         int at = 0;
         for (String reply : RuntimeSocket.split(text(input))) {
             RuntimeApiCommand command = asked.get(at++ % asked.size());
-            RuntimeReply judged = command.judge(reply);
+            RuntimeReply judged = command.parseReply(reply);
             accepted |= judged.accepted();
             if (!judged.accepted()) {
                 refusals.refused(command, judged.text());
@@ -116,7 +116,7 @@ public final class HostileReplies {
     private static Reading log(byte[] input) {
         List<String> lines = text(input).lines().toList();
         List<String> faults =
-                ConfigErrorParser.faults(lines, Map.of(Path.of("/tmp/candidate.cfg"), Path.of("/etc/haproxy.cfg")));
+                ConfigErrorParser.errors(lines, Map.of(Path.of("/tmp/candidate.cfg"), Path.of("/etc/haproxy.cfg")));
         return Reading.of(faults.isEmpty()).telling(faults);
     }
 

@@ -143,7 +143,7 @@ class StalledHaproxyTest {
         List<String> lines = new ArrayList<>();
         RuntimeSocket recording = new RuntimeSocket(haproxy.socket(), line -> {
             lines.add(line);
-            return real.say(line);
+            return real.request(line);
         });
         ActualState.read(recording);
         ActualState.read(recording);

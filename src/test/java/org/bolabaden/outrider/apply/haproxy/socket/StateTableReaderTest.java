@@ -23,7 +23,7 @@ class StateTableReaderTest {
         SocketExchange real = SocketExchange.with(SocketKind.RUNTIME, haproxy.socket(), Duration.ofSeconds(30));
         return new RuntimeSocket(haproxy.socket(), line -> {
             lines.add(line);
-            return real.say(line);
+            return real.request(line);
         });
     }
 

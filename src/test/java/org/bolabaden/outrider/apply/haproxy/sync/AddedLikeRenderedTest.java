@@ -43,7 +43,7 @@ class AddedLikeRenderedTest {
         assertThat(before.has(line.name())).isFalse();
 
         Backend backend = Objects.requireNonNull(registered.get(line.name()));
-        assertThat(new NewServerOptionsResolver(before, true, registered, backend, line.host()).reach())
+        assertThat(new NewServerOptionsResolver(before, true, registered, backend, line.host()).resolve())
                 .isEqualTo(new ServerConnectionOptions.LikeNeighbours(line.options()));
         assertThat(line.options().toString()).contains("observe layer4", "on-marked-down shutdown-sessions");
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CombinedPollTest {
-    private static final CombinedPoll.Answers ANSWERS = new CombinedPoll.Answers(List.of(List.of("Pid: 7")), 10);
+    private static final CombinedPoll.Responses ANSWERS = new CombinedPoll.Responses(List.of(List.of("Pid: 7")), 10);
 
     private final CombinedPoll shared = new CombinedPoll(() -> {});
 

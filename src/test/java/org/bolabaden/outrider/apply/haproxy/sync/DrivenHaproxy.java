@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 /** A real HAProxy and an applier that drives it, whose events are recorded. Closing stops both. */
 public final class DrivenHaproxy implements AutoCloseable {
     public final HaproxyProcess haproxy;
-    public final HaproxyReconcileLoop applier;
+    public final HaproxyReconcileLoop reconcileLoop;
     final List<Event> events = new CopyOnWriteArrayList<>();
     final List<Long> applied = new CopyOnWriteArrayList<>();
     final AtomicInteger drifts = new AtomicInteger();
@@ -31,11 +31,11 @@ public final class DrivenHaproxy implements AutoCloseable {
         this(haproxy, actual -> 0);
     }
 
-    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstMeeting meeting) {
+    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstContactListener meeting) {
         this(haproxy, meeting, false);
     }
 
-    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstMeeting meeting, boolean upgraded) {
+    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstContactListener meeting, boolean upgraded) {
         this.haproxy = haproxy;
         ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
@@ -49,35 +49,35 @@ public final class DrivenHaproxy implements AutoCloseable {
             }
         };
         ServerOverridesBeforeRestart earlier = new ServerOverridesBeforeRestart(Optional.empty(), upgraded, false);
-        applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
+        reconcileLoop = reconcileLoop(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
             @Override
             public long nanos() {
                 return System.nanoTime() + skipped.get();
             }
 
             @Override
-            public void rest(long nanos) {
-                Ticker.SYSTEM.rest(nanos);
+            public void sleep(long nanos) {
+                Ticker.SYSTEM.sleep(nanos);
             }
         });
-        applier.start();
+        reconcileLoop.start();
     }
 
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
-    public static HaproxyReconcileLoop applier(
+    public static HaproxyReconcileLoop reconcileLoop(
             RuntimeSocket socket,
             EventSink events,
             ReconcileMetricsListener listener,
-            HaproxyReconcileLoop.FirstMeeting meeting) {
-        return applier(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, Ticker.SYSTEM);
+            HaproxyReconcileLoop.FirstContactListener meeting) {
+        return reconcileLoop(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, Ticker.SYSTEM);
     }
 
-    static HaproxyReconcileLoop applier(
+    static HaproxyReconcileLoop reconcileLoop(
             RuntimeSocket socket,
             ServerOverridesBeforeRestart earlier,
             EventSink events,
             ReconcileMetricsListener listener,
-            HaproxyReconcileLoop.FirstMeeting meeting,
+            HaproxyReconcileLoop.FirstContactListener meeting,
             Ticker ticker) {
         return new HaproxyReconcileLoop(
                 socket,
@@ -93,12 +93,12 @@ public final class DrivenHaproxy implements AutoCloseable {
     /** Moves the applier's clock forward. */
     void skip(Duration time) {
         skipped.addAndGet(time.toNanos());
-        applier.look();
+        reconcileLoop.readNow();
     }
 
     /** Submits the plan, and waits until the applier reports it as applied. */
     public void apply(Plan plan) {
-        applier.submit(plan);
+        reconcileLoop.submit(plan);
         eventually(() -> assertThat(applied).contains(plan.sequence()));
     }
 
@@ -116,7 +116,7 @@ public final class DrivenHaproxy implements AutoCloseable {
 
     @Override
     public void close() {
-        applier.close();
+        reconcileLoop.close();
         haproxy.close();
     }
 }

@@ -218,10 +218,10 @@ class HaproxyReconcileLoopTest {
                 .ready("c", 3, "127.0.0.3")
                 .plan(1);
         apply(plan);
-        long before = driven.applier.actual().orElseThrow().worker().pid();
+        long before = driven.reconcileLoop.actual().orElseThrow().worker().pid();
 
         haproxy.reload();
-        driven.applier.submit(Plans.service(REDIS)
+        driven.reconcileLoop.submit(Plans.service(REDIS)
                 .ready("a", 1, 34)
                 .maint("b", 2)
                 .ready("c", 3, "127.0.0.3")
@@ -294,7 +294,7 @@ class HaproxyReconcileLoopTest {
         eventually(() -> assertThat(haproxy.server(REDIS, "a:1").operational()).isZero());
         start();
 
-        driven.applier.submit(Plans.service(REDIS).ready("a", 1).plan());
+        driven.reconcileLoop.submit(Plans.service(REDIS).ready("a", 1).plan());
 
         eventually(() -> assertThat(names()).contains("haproxy_check_disagrees"));
         eventually(() -> assertThat(haproxy.byHand("show stat -1 4 -1")).contains("DOWN"));
@@ -395,7 +395,7 @@ class HaproxyReconcileLoopTest {
                 .fallback("c", 3)
                 .ready("new", 6, "127.0.0.1")
                 .plan(1));
-        driven.applier.filesWritten(1);
+        driven.reconcileLoop.filesWritten(1);
 
         eventually(() -> assertThat(driven.events.stream()
                         .filter(event -> event.name().equals("server_not_added"))
@@ -442,9 +442,9 @@ class HaproxyReconcileLoopTest {
         assertThat(names())
                 .as("both may come with the files that are being delivered")
                 .doesNotContain("server_not_added", "haproxy_backend_missing");
-        driven.applier.filesWritten(1);
+        driven.reconcileLoop.filesWritten(1);
         eventually(() -> assertThat(names()).contains("server_not_added", "haproxy_backend_missing"));
-        driven.applier.filesWritten(2);
+        driven.reconcileLoop.filesWritten(2);
         apply(Plans.service(REDIS)
                 .ready("a", 1)
                 .tls("far.example.org")
@@ -469,9 +469,9 @@ class HaproxyReconcileLoopTest {
 
         haproxy.configure("backend redis-main\n server a:1 127.0.0.1:1\nbackend other\n server b:2 127.0.0.1:2\n");
         haproxy.reload();
-        eventually(() ->
-                assertThat(driven.applier.actual().orElseThrow().backends()).contains("other"));
-        driven.applier.filesWritten(1);
+        eventually(() -> assertThat(driven.reconcileLoop.actual().orElseThrow().backends())
+                .contains("other"));
+        driven.reconcileLoop.filesWritten(1);
         apply(Plans.service(REDIS).ready("a", 1).and("other").maint("b", 2).plan(2));
 
         assertThat(names()).doesNotContain("haproxy_backend_missing");
@@ -510,10 +510,12 @@ class HaproxyReconcileLoopTest {
                     + actual.server(new ServerRef(REDIS, "a:1")).orElseThrow().weight());
             return 2;
         });
-        driven.applier.submit(Plans.service(REDIS).maint("a", 1).maint("b", 2).plan(1));
+        driven.reconcileLoop.submit(
+                Plans.service(REDIS).maint("a", 1).maint("b", 2).plan(1));
         eventually(() -> assertThat(names()).contains("haproxy_up"));
 
-        driven.applier.submit(Plans.service(REDIS).maint("a", 1).maint("b", 2).plan(2));
+        driven.reconcileLoop.submit(
+                Plans.service(REDIS).maint("a", 1).maint("b", 2).plan(2));
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan(3));
 
         assertThat(met).containsExactly("READY 50");

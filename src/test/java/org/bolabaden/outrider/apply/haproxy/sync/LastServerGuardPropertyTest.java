@@ -18,7 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeOverrides;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -108,7 +108,7 @@ class LastServerGuardPropertyTest {
                                     mapping,
                                     actual,
                                     actual::backup,
-                                    RuntimeFacts.NONE,
+                                    RuntimeOverrides.NONE,
                                     new HealthCheckTypeDetector(),
                                     UserHaproxyConfig.NONE),
                             actual,

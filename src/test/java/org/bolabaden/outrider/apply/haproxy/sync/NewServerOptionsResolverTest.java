@@ -69,7 +69,7 @@ class NewServerOptionsResolverTest {
 
         assertThat(new NewServerOptionsResolver(
                                 servers, false, registered, registered.get("b.example.org:443"), "10.0.0.2")
-                        .reach())
+                        .resolve())
                 .isInstanceOf(ServerConnectionOptions.LikeNeighbours.class)
                 .hasToString("LikeNeighbours[options=ssl verify required ca-file @system-ca sni str(b.example.org)"
                         + " verifyhost b.example.org]");
@@ -123,7 +123,7 @@ class NewServerOptionsResolverTest {
                         registered,
                         Objects.requireNonNull(registered.get("new:80")),
                         "10.0.0.9")
-                .reach();
+                .resolve();
     }
 
     private static BackendServerLines servers(String configuration) {

@@ -47,7 +47,7 @@ class OwnChangesHaproxyTest {
 
     private TcpServer checked;
     private HaproxyProcess haproxy;
-    private HaproxyReconcileLoop applier;
+    private HaproxyReconcileLoop reconcileLoop;
     private long sequence;
     private ReconcileMetricsListener listener = ReconcileMetricsListener.NONE;
     private HaproxyVersion version = HaproxyVersion.V2_6;
@@ -71,24 +71,24 @@ class OwnChangesHaproxyTest {
     }
 
     private void startApplier() {
-        applier = DrivenHaproxy.applier(
+        reconcileLoop = DrivenHaproxy.reconcileLoop(
                 haproxy.runtime(),
                 ServerOverridesBeforeRestart.in(state, false, event -> {}),
                 event -> {},
                 listener,
                 actual -> 0,
                 Ticker.SYSTEM);
-        applier.start();
+        reconcileLoop.start();
     }
 
     private void restart() {
-        applier.close();
+        reconcileLoop.close();
         startApplier();
     }
 
     @AfterEach
     void stop() throws Exception {
-        applier.close();
+        reconcileLoop.close();
         haproxy.close();
         checked.close();
     }
@@ -98,8 +98,8 @@ class OwnChangesHaproxyTest {
     }
 
     private void apply(Plans plans) {
-        applier.submit(plans.plan(++sequence));
-        eventually(() -> assertThat(applier.proven().map(AppliedDesiredStateVersion::sequence))
+        reconcileLoop.submit(plans.plan(++sequence));
+        eventually(() -> assertThat(reconcileLoop.proven().map(AppliedDesiredStateVersion::sequence))
                 .contains(sequence));
     }
 
@@ -115,7 +115,7 @@ class OwnChangesHaproxyTest {
     }
 
     private String differences() {
-        return ConfigMismatchWarnings.of(applier.comparison().orElseThrow(), Instant.EPOCH)
+        return ConfigMismatchWarnings.of(reconcileLoop.snapshot().orElseThrow(), Instant.EPOCH)
                 .map(Cause::why)
                 .collect(Collectors.joining());
     }
@@ -170,7 +170,7 @@ class OwnChangesHaproxyTest {
     void aDamagedRecordStillLeavesUsTheChangesThatAgreeWithThePlan() throws IOException {
         start("check");
         apply(pool().drain(HOST, 1).ready(HOST, 2, 0).ready(HOST, 3));
-        applier.close();
+        reconcileLoop.close();
         Files.writeString(state.resolve("haproxy-changes.json"), "{\"servers\": [{\"backend\": \"a;b\"}]}");
 
         startApplier();
@@ -186,7 +186,7 @@ class OwnChangesHaproxyTest {
         apply(pool().drain(HOST, 1).ready(HOST, 2));
         apply(pool().maint(HOST, 1).ready(HOST, 2));
 
-        applier.close();
+        reconcileLoop.close();
 
         awaitServing("one", "two", "three");
     }
@@ -215,7 +215,7 @@ class OwnChangesHaproxyTest {
         assertThat(serving()).as("a failover waits for no check").contains("two");
         awaitServing("two");
 
-        applier.close();
+        reconcileLoop.close();
         awaitServing("one", "two", "three");
     }
 
@@ -241,7 +241,7 @@ class OwnChangesHaproxyTest {
         start("check inter 500ms", "set server pool/two state maint", "set server pool/three state maint");
         apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2).maint(HOST, 3));
 
-        applier.close();
+        reconcileLoop.close();
 
         awaitServing("one", "two", "three");
     }
@@ -290,7 +290,7 @@ class OwnChangesHaproxyTest {
         apply(pool().ready(HOST, 1).ready(HOST, 2, 0).drain(HOST, 3));
         assertThat(differences()).contains("'server two 127.0.0.1:2 check backup'");
 
-        applier.close();
+        reconcileLoop.close();
 
         assertThat(serving()).containsExactly("one", "two");
     }
@@ -338,7 +338,7 @@ class OwnChangesHaproxyTest {
             HaproxyVersion recent, int ofAllSockets, int ofThisSocket, boolean left) throws IOException {
         version = recent;
         start("no-check");
-        applier.close();
+        reconcileLoop.close();
         haproxy.kill();
         String limits = "level admin maxconn " + ofThisSocket + "\n  stats maxconn " + ofAllSockets;
         Files.writeString(haproxy.file(), Files.readString(haproxy.file()).replace("level admin", limits));
@@ -358,7 +358,7 @@ class OwnChangesHaproxyTest {
     void anEndRightAfterTheCommandsLeavesNoServerOut(HaproxyVersion recent) throws IOException {
         version = recent;
         start("no-check");
-        applier.close();
+        reconcileLoop.close();
         ReconcileMetricsListener killed = new ReconcileMetricsListener() {
             @Override
             public void commands(int accepted, int refused) {
@@ -391,7 +391,7 @@ class OwnChangesHaproxyTest {
 
         apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2));
         eventually(() -> assertThat(haproxy.read().byBackend().get(POOL)).hasSize(3));
-        applier.close();
+        reconcileLoop.close();
 
         awaitServing(ADDRESSES.toArray(String[]::new));
     }

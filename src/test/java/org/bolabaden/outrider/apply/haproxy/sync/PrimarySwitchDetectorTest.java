@@ -30,12 +30,12 @@ class PrimarySwitchDetectorTest {
     }
 
     @Test
-    void aMoveIsNewsWithWhoLeft() {
+    void aSwitchIsReportedWithTheServerThatLeft() {
         assertThat(switches.observe(offering(B), ready(A), ready(B))).containsExactly(moved(A, B, true, A));
     }
 
     @Test
-    void aWorkerWithAnOlderFileIsPutRightWithoutNews() {
+    void aWorkerWithAnOlderFileIsCorrectedWithoutAnEvent() {
         switches.observe(offering(B), ready(A), ready(B));
 
         assertThat(switches.observe(offering(B), ready(A), ready(B))).containsExactly(moved(B, B, false, A));
@@ -68,9 +68,9 @@ class PrimarySwitchDetectorTest {
         assertThat(switches.observe(offering(A), ready(A, "by-hand"), ready(A))).isEmpty();
     }
 
-    private static Switch moved(String from, String to, boolean news, String left) {
+    private static Switch moved(String from, String to, boolean isNew, String left) {
         return new Switch(
-                new ServiceName(REDIS), Optional.of(from), Optional.of(to), Set.of(new ServerRef(REDIS, left)), news);
+                new ServiceName(REDIS), Optional.of(from), Optional.of(to), Set.of(new ServerRef(REDIS, left)), isNew);
     }
 
     private static SinglePrimaryBackends offering(String... servers) {

@@ -52,7 +52,7 @@ class RejectedCommandsTest {
     }
 
     @Test
-    void aServerThatStillHasConnectionsIsNoNews() {
+    void aServerThatStillHasConnectionsIsNoEvent() {
         refusals.refused(WEIGHT, "Server still has connections attached to it, cannot remove it.");
 
         assertThat(told).isEmpty();
@@ -60,7 +60,7 @@ class RejectedCommandsTest {
     }
 
     @Test
-    void aWorkerThatIsLeavingRefusesEverythingAndThatIsNoNews() {
+    void aWorkerThatIsLeavingRefusesEverythingAndThatIsNoEvent() {
         refusals.refused(WEIGHT, DISABLED);
         assertThat(refusals.holds(WEIGHT)).isTrue();
         refusals.forget();

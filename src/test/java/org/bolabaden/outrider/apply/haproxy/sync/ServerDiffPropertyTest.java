@@ -19,7 +19,7 @@ import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HealthCheckTypeDetector;
-import org.bolabaden.outrider.apply.haproxy.desired.RuntimeFacts;
+import org.bolabaden.outrider.apply.haproxy.desired.RuntimeOverrides;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -188,7 +188,7 @@ class ServerDiffPropertyTest {
                         mapping,
                         actual,
                         actual::backup,
-                        RuntimeFacts.NONE,
+                        RuntimeOverrides.NONE,
                         new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,

@@ -100,7 +100,7 @@ class ServersAtStartTest {
                 .start()) {
             assertThat(isServed(haproxy)).isFalse();
 
-            haproxy.runtime().say(StartupTrafficGate.END);
+            haproxy.runtime().request(StartupTrafficGate.END);
             await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
 
             long first = haproxy.read().worker().pid();
@@ -135,7 +135,7 @@ class ServersAtStartTest {
                 .start()) {
             assertThat(answer(haproxy)).contains(" 503");
 
-            haproxy.runtime().say(StartupTrafficGate.END);
+            haproxy.runtime().request(StartupTrafficGate.END);
             await().atMost(Duration.ofSeconds(20)).until(() -> answer(haproxy).contains(" 200"));
         }
     }

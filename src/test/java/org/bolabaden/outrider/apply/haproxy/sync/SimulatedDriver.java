@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
 /** All that talks to one HAProxy, the product's own, in a time and over sockets that are simulated. */
 public final class SimulatedDriver {
     private final RuntimeSocket socket;
-    private final HaproxyReconcileLoop applier;
+    private final HaproxyReconcileLoop reconcileLoop;
     private final NonPrimarySessionCloser cutter;
     private final HaproxyReload reload;
 
@@ -60,7 +60,7 @@ public final class SimulatedDriver {
     /** A driver; nothing is done before it is asked to. */
     public SimulatedDriver(
             Surroundings around,
-            HaproxyReconcileLoop.FirstMeeting meeting,
+            HaproxyReconcileLoop.FirstContactListener meeting,
             ProcessRunner runner,
             boolean proves,
             Consumer<ReloadStrategy.Outcome> reloaded) {
@@ -71,7 +71,7 @@ public final class SimulatedDriver {
             }
 
             @Override
-            public void rest(long nanos) {
+            public void sleep(long nanos) {
                 around.rest().accept(nanos);
             }
         };
@@ -85,7 +85,7 @@ public final class SimulatedDriver {
                 (service, kind, at, detail) -> {},
                 around.clock(),
                 ticker);
-        applier = new HaproxyReconcileLoop(
+        reconcileLoop = new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
                 ServerOverridesBeforeRestart.NONE,
@@ -97,16 +97,16 @@ public final class SimulatedDriver {
         reload = new HaproxyReload(
                 Optional.of(socket),
                 Optional.of(master),
-                proves ? Optional.of(applier) : Optional.empty(),
+                proves ? Optional.of(reconcileLoop) : Optional.empty(),
                 runner,
                 reloaded,
-                HaproxyReload.DEFAULT_LIMIT,
+                HaproxyReload.DEFAULT_TIMEOUT,
                 ticker);
     }
 
     /** What plans are submitted to. */
-    public HaproxyReconcileLoop applier() {
-        return applier;
+    public HaproxyReconcileLoop reconcileLoop() {
+        return reconcileLoop;
     }
 
     /** What makes files live. */
@@ -116,18 +116,18 @@ public final class SimulatedDriver {
 
     /** One turn of the applier; how long the next may wait, in nanoseconds, unless it is asked for. */
     public long turn() {
-        applier.turn();
-        return applier.asked() ? 0 : applier.timeToNextRun();
+        reconcileLoop.iterate();
+        return reconcileLoop.hasWork() ? 0 : reconcileLoop.timeToNextRun();
     }
 
     /** Whether the applier is asked for. */
     public boolean asked() {
-        return applier.asked();
+        return reconcileLoop.hasWork();
     }
 
     /** One turn of the cutter of sessions; how long the next may wait. */
     public long cut() {
-        return cutter.turn();
+        return cutter.iterate();
     }
 
     /** What HAProxy is now. */
@@ -142,19 +142,20 @@ public final class SimulatedDriver {
 
     /** The plan, with the addresses that HAProxy has. */
     public Plan withAddresses(Plan plan) {
-        return applier.actual()
+        return reconcileLoop
+                .actual()
                 .map(actual -> UnresolvedAddressFallback.complete(plan, actual))
                 .orElse(plan);
     }
 
     /** Which plan is proven on which worker; empty: none. */
     public Optional<AppliedDesiredStateVersion> proven() {
-        return applier.proven();
+        return reconcileLoop.proven();
     }
 
     /** The registry's backend of each bound server. */
     public Map<String, BackendId> bound() {
-        return applier.reading().bound();
+        return reconcileLoop.reading().bound();
     }
 
     /** What the plan wants of each of HAProxy's bound servers, in HAProxy's words: {@code ready 100}, {@code maint}. */

@@ -65,8 +65,8 @@ final class SteppedSync implements AutoCloseable {
                     }
 
                     @Override
-                    public void rest(long time) {
-                        Ticker.SYSTEM.rest(time);
+                    public void sleep(long time) {
+                        Ticker.SYSTEM.sleep(time);
                     }
                 });
     }
@@ -94,7 +94,7 @@ final class SteppedSync implements AutoCloseable {
     }
 
     String actions() {
-        return sync.comparison()
+        return sync.snapshot()
                 .orElseThrow()
                 .actions()
                 .values()
@@ -127,7 +127,7 @@ final class SteppedSync implements AutoCloseable {
     }
 
     String notes() {
-        return ConfigMismatchWarnings.of(sync.comparison().orElseThrow(), Instant.EPOCH)
+        return ConfigMismatchWarnings.of(sync.snapshot().orElseThrow(), Instant.EPOCH)
                 .map(Cause::why)
                 .collect(Collectors.joining());
     }

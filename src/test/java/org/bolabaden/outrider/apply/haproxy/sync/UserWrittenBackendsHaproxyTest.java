@@ -126,7 +126,7 @@ class UserWrittenBackendsHaproxyTest {
         driven.apply(database().maint("127.0.0.1", 11).ready("127.0.0.1", 13).plan());
         assertThat(server("one").serving()).isFalse();
 
-        driven.applier.close();
+        driven.reconcileLoop.close();
 
         eventually(() -> assertThat(server("one").serving()).isTrue());
     }
@@ -138,7 +138,7 @@ class UserWrittenBackendsHaproxyTest {
         start(version);
         driven.haproxy.byHand("set server database/one state maint");
         driven.haproxy.byHand("set server database/two state maint");
-        driven.applier.close();
+        driven.reconcileLoop.close();
         driven = new DrivenHaproxy(driven.haproxy, actual -> 0, true);
 
         driven.apply(database().ready("127.0.0.1", 11).ready("127.0.0.1", 12).plan());

@@ -72,7 +72,7 @@ class WrittenWeightsTest {
         lowerTheFirst(10);
         assertThat(weights()).isEqualTo(managed);
 
-        driven.applier.close();
+        driven.reconcileLoop.close();
         assertThat(weights()).isEqualTo(written);
     }
 
@@ -85,7 +85,7 @@ class WrittenWeightsTest {
 
         driven.haproxy.byHand("set weight pool/one 7");
         lowerTheFirst(20);
-        driven.applier.close();
+        driven.reconcileLoop.close();
 
         assertThat(weights()).isEqualTo("7 20 10");
     }

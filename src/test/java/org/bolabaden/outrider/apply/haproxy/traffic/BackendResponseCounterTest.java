@@ -49,7 +49,7 @@ class BackendResponseCounterTest {
         startWithOwnServer(
                 version, "http-request return status 404", "retry-on 404", "retries 2", "option redispatch 1");
 
-        visit(5);
+        sendRequests(5);
 
         assertCounts(5, 0, 0, 0);
     }
@@ -59,7 +59,7 @@ class BackendResponseCounterTest {
     void earlyHintsDoNotHideFailures(HaproxyVersion version) throws IOException {
         startWithOwnServer(version, "http-request early-hint Link </a.css>\nhttp-request return status 500");
 
-        visit(5);
+        sendRequests(5);
 
         assertCounts(0, 5, 0, 0);
         assertThat(read().times().responses()).isEqualTo(5);
@@ -104,11 +104,11 @@ class BackendResponseCounterTest {
         haproxy.kill();
         haproxy.restart();
 
-        visit(500);
+        sendRequests(500);
         assertThat(read().times().responses()).isEqualTo(500);
-        visit(800);
+        sendRequests(800);
         assertThat(read().times().responses()).isEqualTo(500);
-        visit(10);
+        sendRequests(10);
         assertThat(read().times().responses()).isEqualTo(510);
     }
 
@@ -135,7 +135,7 @@ class BackendResponseCounterTest {
         return client;
     }
 
-    private void visit(int times) throws IOException {
+    private void sendRequests(int times) throws IOException {
         for (int done = 0; done < times; done++) {
             try (Socket client = request("Connection: close")) {
                 assertThat(client.getInputStream().readAllBytes()).isNotEmpty();

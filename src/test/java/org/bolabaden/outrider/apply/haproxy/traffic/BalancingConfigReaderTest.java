@@ -51,15 +51,15 @@ class BalancingConfigReaderTest {
                                 "server one 127.0.0.1:1 weight 95",
                                 "server two 127.0.0.1:2 weight 5")
                         .start();
-                HaproxyReconcileLoop applier =
-                        DrivenHaproxy.applier(haproxy.runtime(), _ -> {}, ReconcileMetricsListener.NONE, _ -> 0)) {
-            applier.submit(plan);
-            applier.start();
+                HaproxyReconcileLoop reconcileLoop = DrivenHaproxy.reconcileLoop(
+                        haproxy.runtime(), _ -> {}, ReconcileMetricsListener.NONE, _ -> 0)) {
+            reconcileLoop.submit(plan);
+            reconcileLoop.start();
             Service service = plan.services().values().iterator().next().service();
             return BalancingConfigReader.of(
                     service,
-                    await().until(applier::comparison, Optional::isPresent),
-                    Optional.of(applier.actions().get(service.name())));
+                    await().until(reconcileLoop::snapshot, Optional::isPresent),
+                    Optional.of(reconcileLoop.actions().get(service.name())));
         }
     }
 }

@@ -171,15 +171,15 @@ class PassiveChecksTest {
                 .frontend("in", WEB)
                 .backend(WEB, "retries 0", "server 127.0.0.1:" + port + " 127.0.0.1:" + port)
                 .start());
-        HaproxyReconcileLoop applier = opened(
-                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
-        PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), applier, suspected::put, event -> {}));
-        applier.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));
-        applier.start();
+        HaproxyReconcileLoop reconcileLoop = opened(DrivenHaproxy.reconcileLoop(
+                haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
+        PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), reconcileLoop, suspected::put, event -> {}));
+        reconcileLoop.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));
+        reconcileLoop.start();
         watch.start();
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> !applier.reading().bound().isEmpty());
+                .until(() -> !reconcileLoop.reading().bound().isEmpty());
     }
 
     private <T extends AutoCloseable> T opened(T one) {

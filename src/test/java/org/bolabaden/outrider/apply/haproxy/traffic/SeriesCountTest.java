@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.BusyBackendProber;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
 import org.bolabaden.outrider.plan.BackendStateMetrics;
@@ -74,7 +74,7 @@ class SeriesCountTest {
 
     private static List<String> series(Plan plan) throws IOException {
         HealthTracker board = new HealthTracker(
-                Judgement.of(NodeSettings.HealthChecks.DEFAULT),
+                Settings.of(NodeSettings.HealthChecks.DEFAULT),
                 InstantSource.system(),
                 () -> 0.5,
                 change -> {},

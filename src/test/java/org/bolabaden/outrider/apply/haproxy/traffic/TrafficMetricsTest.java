@@ -53,7 +53,7 @@ class TrafficMetricsTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final AtomicReference<Plan> plan = new AtomicReference<>(Plan.EMPTY);
     private HaproxyProcess haproxy;
-    private HaproxyReconcileLoop applier;
+    private HaproxyReconcileLoop reconcileLoop;
     private HaproxyRequestCounter requests;
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
@@ -71,17 +71,17 @@ class TrafficMetricsTest {
 
     private void drive(HaproxyProcess.Builder builder, Plan wanted) {
         haproxy = opened(builder.start());
-        applier = opened(
-                DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
-        requests = new HaproxyRequestCounter(haproxy.runtime(), applier);
+        reconcileLoop = opened(DrivenHaproxy.reconcileLoop(
+                haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
+        requests = new HaproxyRequestCounter(haproxy.runtime(), reconcileLoop);
         want(wanted);
-        applier.start();
-        Awaitility.await().atMost(TIMEOUT).until(() -> applier.proven().isPresent());
+        reconcileLoop.start();
+        Awaitility.await().atMost(TIMEOUT).until(() -> reconcileLoop.proven().isPresent());
     }
 
     private void want(Plan wanted) {
         plan.set(wanted);
-        applier.submit(wanted);
+        reconcileLoop.submit(wanted);
     }
 
     private String scraped() {
@@ -93,7 +93,7 @@ class TrafficMetricsTest {
                         Optional.of(one.getValue()),
                         false))
                 .toList();
-        return written(new TrafficMetrics(applier.reading()::statistics, plan::get, System::nanoTime))
+        return written(new TrafficMetrics(reconcileLoop.reading()::statistics, plan::get, System::nanoTime))
                 + (services.isEmpty() ? "" : written(out -> RequestMetrics.write(out, services)));
     }
 
@@ -186,7 +186,8 @@ class TrafficMetricsTest {
         haproxy.reload();
         Awaitility.await()
                 .atMost(TIMEOUT)
-                .until(() -> applier.proven()
+                .until(() -> reconcileLoop
+                        .proven()
                         .filter(proof -> proof.workerPid() != first)
                         .isPresent());
         for (int i = 0; i < 3; i++) {

@@ -46,7 +46,7 @@ class OutputStateStoreTest {
                 .live(Optional.of("mark"));
         store.save(OUTPUT, state);
 
-        assertThat(store().record(OUTPUT)).isEqualTo(state);
+        assertThat(store().state(OUTPUT)).isEqualTo(state);
         assertThat(store().history(OUTPUT))
                 .singleElement()
                 .satisfies(file -> assertThat(file)
@@ -59,7 +59,7 @@ class OutputStateStoreTest {
     void outputsOfTheSameNameAreKeptApart() {
         store().save(OUTPUT, OutputState.NONE.live(Optional.of("one")));
 
-        assertThat(store().record(Path.of("/opt/haproxy.cfg"))).isEqualTo(OutputState.NONE);
+        assertThat(store().state(Path.of("/opt/haproxy.cfg"))).isEqualTo(OutputState.NONE);
     }
 
     @Test
@@ -69,7 +69,7 @@ class OutputStateStoreTest {
         Path home = store.history(OUTPUT).getFirst().getParent();
         Files.writeString(home.resolve("record.json"), "{half");
 
-        OutputState state = store().record(OUTPUT);
+        OutputState state = store().state(OUTPUT);
 
         assertThat(state.known()).isFalse();
         assertThat(state.history())
@@ -141,7 +141,7 @@ class OutputStateStoreTest {
         store.withLock(() -> "");
         store.withLock(() -> "");
 
-        assertThat(new OutputStateStore(late, events::add, Instant::now).record(OUTPUT))
+        assertThat(new OutputStateStore(late, events::add, Instant::now).state(OUTPUT))
                 .isEqualTo(state);
         assertThat(events).extracting(Event::name).containsExactly("state_not_written", "state_written");
     }

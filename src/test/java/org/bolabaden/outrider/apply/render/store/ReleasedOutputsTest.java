@@ -33,7 +33,7 @@ class ReleasedOutputsTest {
             FileContent file =
                     FileContent.read(release.resolve("outputs").resolve(name)).orElseThrow();
 
-            assertThat(store.record(WHERE.resolve(name)).wrote(file)).as(name).isTrue();
+            assertThat(store.state(WHERE.resolve(name)).wrote(file)).as(name).isTrue();
             assertThat(store.history(WHERE.resolve(name)))
                     .as(name)
                     .isNotEmpty()

@@ -40,9 +40,9 @@ class ChangedServicesExtractorTest {
                                         "1", "v", settings, GeneratedRegistries.plan(registry.get(), verdicts), true));
     }
 
-    private List<String> problems(DynamicConfigurationCheck check, String text) {
+    private List<String> errors(DynamicConfigurationCheck check, String text) {
         Path output = directory.resolve("dynamic/http.yaml");
-        return check.problems(List.of(
+        return check.errors(List.of(
                 new CandidateOutput(new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
     }
 
@@ -82,13 +82,13 @@ class ChangedServicesExtractorTest {
             for (int trial = 0; trial < 20 && !before.isEmpty(); trial++) {
                 String after = spoilt(trial % 5 == 0 ? rendered(seed, 2) : before, random);
                 DynamicConfigurationCheck remembering = new DynamicConfigurationCheck();
-                assertThat(problems(remembering, before)).isEmpty();
+                assertThat(errors(remembering, before)).isEmpty();
 
-                List<String> found = problems(remembering, after);
+                List<String> found = errors(remembering, after);
 
                 assertThat(found)
                         .as("seed %d, trial %d", seed, trial)
-                        .isEqualTo(problems(new DynamicConfigurationCheck(), after));
+                        .isEqualTo(errors(new DynamicConfigurationCheck(), after));
                 refused += found.isEmpty() ? 0 : 1;
             }
         }
@@ -125,18 +125,18 @@ class ChangedServicesExtractorTest {
         String routes =
                 services("a", "b").replace("\"b\"\n      middlewares: [", "\"b\"\n      middlewares: [\":hop1:b\", ");
         DynamicConfigurationCheck check = new DynamicConfigurationCheck();
-        assertThat(problems(check, routes + hop("b"))).isEmpty();
+        assertThat(errors(check, routes + hop("b"))).isEmpty();
 
-        assertThat(problems(check, routes)).singleElement().asString().contains("router 'b'", ":hop1:b");
+        assertThat(errors(check, routes)).singleElement().asString().contains("router 'b'", ":hop1:b");
     }
 
     @Test
     void whatIsGoneAndStillNamedIsFound() {
         String before = services("a", "b", "c").replace("service: \"b\"", "service: \"c\"");
         DynamicConfigurationCheck check = new DynamicConfigurationCheck();
-        assertThat(problems(check, before)).isEmpty();
+        assertThat(errors(check, before)).isEmpty();
 
-        assertThat(problems(check, services("a", "b").replace("service: \"b\"", "service: \"c\"")))
+        assertThat(errors(check, services("a", "b").replace("service: \"b\"", "service: \"c\"")))
                 .singleElement()
                 .asString()
                 .contains("router 'b'", "'c'");
@@ -145,11 +145,11 @@ class ChangedServicesExtractorTest {
     @Test
     void anotherFileBesideItHasAllOfItReadAgain() throws Exception {
         DynamicConfigurationCheck check = new DynamicConfigurationCheck();
-        assertThat(problems(check, services("a", "b"))).isEmpty();
+        assertThat(errors(check, services("a", "b"))).isEmpty();
 
         Files.writeString(Files.createDirectory(directory.resolve("dynamic")).resolve("mine.yaml"), services("b"));
 
-        assertThat(problems(check, services("a", "b", "c")))
+        assertThat(errors(check, services("a", "b", "c")))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("'b' is also defined at"));
     }

@@ -31,25 +31,25 @@ class DynamicConfigurationCheckTest {
         return new CandidateOutput(template, output("." + name + ".new"), text);
     }
 
-    private List<String> problems(String text) {
-        return new DynamicConfigurationCheck().problems(List.of(candidate("out.yaml", text)));
+    private List<String> errors(String text) {
+        return new DynamicConfigurationCheck().errors(List.of(candidate("out.yaml", text)));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     void judgesAsTraefikDoes(Cases.Case given) {
         if (given.outcome() == Cases.Outcome.LOADS) {
-            assertThat(problems(given.text())).isEmpty();
+            assertThat(errors(given.text())).isEmpty();
         } else {
-            assertThat(problems(given.text()))
+            assertThat(errors(given.text()))
                     .isNotEmpty()
                     .allMatch(line -> line.matches("\\Q" + output("out.yaml") + "\\E:[0-9]+: .+"));
         }
     }
 
     @Test
-    void aProblemNamesTheOutputAndTheLine() {
-        assertThat(problems("http:\n  routers:\n    r:\n      rule: Host(`a`)\n      service: x\n"))
+    void anErrorNamesTheOutputAndTheLine() {
+        assertThat(errors("http:\n  routers:\n    r:\n      rule: Host(`a`)\n      service: x\n"))
                 .containsExactly(output("out.yaml") + ":5: router 'r': there is no service 'x'");
     }
 
@@ -58,7 +58,7 @@ class DynamicConfigurationCheckTest {
         Files.writeString(
                 output("mine.yml"), "http:\n  services:\n    x: {loadBalancer: {servers: [{url: 'http://a'}]}}\n");
 
-        assertThat(problems("http:\n  routers:\n    r: {rule: Host(`a`), service: x@file}\n"))
+        assertThat(errors("http:\n  routers:\n    r: {rule: Host(`a`), service: x@file}\n"))
                 .isEmpty();
     }
 
@@ -67,7 +67,7 @@ class DynamicConfigurationCheckTest {
         Files.writeString(
                 output("out.yaml"), "http:\n  services:\n    x: {loadBalancer: {servers: [{url: 'http://a'}]}}\n");
 
-        assertThat(problems("http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"))
+        assertThat(errors("http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"))
                 .hasSize(1);
     }
 
@@ -77,14 +77,14 @@ class DynamicConfigurationCheckTest {
                 candidate("a.yaml", "http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"),
                 candidate("b.yaml", "http:\n  services:\n    x: {loadBalancer: {servers: [{url: 'http://a'}]}}\n"));
 
-        assertThat(new DynamicConfigurationCheck().problems(both)).isEmpty();
+        assertThat(new DynamicConfigurationCheck().errors(both)).isEmpty();
     }
 
     @Test
-    void aNameInTwoFilesIsAProblemBecauseTraefikTakesOneOfThem() throws IOException {
+    void aNameInTwoFilesIsAnErrorBecauseTraefikTakesOneOfThem() throws IOException {
         Files.writeString(output("mine.yaml"), "http:\n  routers:\n    r: {rule: Host(`b`), service: noop@internal}\n");
 
-        assertThat(problems("http:\n  routers:\n    r: {rule: Host(`a`), service: noop@internal}\n"))
+        assertThat(errors("http:\n  routers:\n    r: {rule: Host(`a`), service: noop@internal}\n"))
                 .containsExactly(output("out.yaml") + ":3: router 'r' is also defined at " + output("mine.yaml")
                         + ":3, and Traefik takes only one of them");
     }
@@ -93,14 +93,14 @@ class DynamicConfigurationCheckTest {
     void aFileBesideItThatCannotBeReadIsNoFaultOfTheCandidate() throws IOException {
         Files.writeString(output("mine.yaml"), "http: {{ fail }}\n");
 
-        assertThat(problems("http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"))
+        assertThat(errors("http:\n  routers:\n    r: {rule: Host(`a`), service: x}\n"))
                 .isEmpty();
     }
 
     @Test
     void otherProvidersAreNotLookedInto() {
         assertThat(
-                        problems(
+                        errors(
                                 "http:\n  routers:\n    r: {rule: Host(`a`), service: app@docker, middlewares: [auth@docker]}\n"))
                 .isEmpty();
     }
@@ -114,7 +114,7 @@ class DynamicConfigurationCheckTest {
                     .append("a]\n");
         }
 
-        assertThat(problems(bomb.toString()))
+        assertThat(errors(bomb.toString()))
                 .singleElement()
                 .asString()
                 .contains("a YAML alias counts as all the values");
@@ -125,7 +125,7 @@ class DynamicConfigurationCheckTest {
         Template template = new Template("builtin:haproxy-tcp", output("haproxy.cfg"), List.of(), List.of());
 
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateOutput(template, output(".x"), "not YAML: ["))))
+                        .errors(List.of(new CandidateOutput(template, output(".x"), "not YAML: ["))))
                 .isEmpty();
     }
 

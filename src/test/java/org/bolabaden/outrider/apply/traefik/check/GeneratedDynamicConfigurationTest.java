@@ -53,7 +53,7 @@ class GeneratedDynamicConfigurationTest {
                                     "builtin:traefik-http",
                                     TemplateModelBuilder.of(
                                             "1", "v", settings, GeneratedRegistries.plan(registry.get(), seed), true));
-                    assertThat(ourProblems(text)).as("seed %d", seed).isEmpty();
+                    assertThat(ourErrors(text)).as("seed %d", seed).isEmpty();
                     traefik.write("http.yaml", text);
                     traefik.write(MARK, mark(seed));
                     assertThat(troubles(traefik, seed)).as("seed %d", seed).isEmpty();
@@ -64,10 +64,10 @@ class GeneratedDynamicConfigurationTest {
         assertThat(accepted).isGreaterThan(COUNT * 3 / 4);
     }
 
-    private List<String> ourProblems(String text) {
+    private List<String> ourErrors(String text) {
         Template template = new Template("builtin:traefik-http", directory.resolve("http.yaml"), List.of(), List.of());
         return new DynamicConfigurationCheck()
-                .problems(List.of(new CandidateOutput(template, directory.resolve(".http.yaml.new"), text)));
+                .errors(List.of(new CandidateOutput(template, directory.resolve(".http.yaml.new"), text)));
     }
 
     /** A router that tells which registry Traefik has by now. */

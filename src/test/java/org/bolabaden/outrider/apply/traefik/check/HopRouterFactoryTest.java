@@ -31,7 +31,7 @@ class HopRouterFactoryTest {
         String text = renderings.text();
         Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
+                        .errors(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .as(text)
                 .isEmpty();
         return TraefikYamlReader.read(text, new ConfigFileErrors(template.output()))

@@ -40,7 +40,7 @@ class SizeTest {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long began = threads.getCurrentThreadCpuTime();
         CandidateOutput rendered = new CandidateOutput(template, Path.of("nowhere", ".x"), renderings.text());
-        assertThat(new DynamicConfigurationCheck().problems(List.of(rendered))).isEmpty();
+        assertThat(new DynamicConfigurationCheck().errors(List.of(rendered))).isEmpty();
         return threads.getCurrentThreadCpuTime() - began;
     }
 }

@@ -32,7 +32,7 @@ class TemplateTest {
         String text = renderings.text();
         Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
         assertThat(new DynamicConfigurationCheck()
-                        .problems(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
+                        .errors(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();
         ConfigFileErrors errors = new ConfigFileErrors(template.output());
         return TraefikYamlReader.read(text, errors)

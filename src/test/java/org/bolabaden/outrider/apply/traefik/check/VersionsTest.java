@@ -21,15 +21,15 @@ class VersionsTest {
     private static final String BALANCER = "http: {services: {s: {loadBalancer: {%s, servers: [{url: 'http://a'}]}}}}";
     private static final String MIDDLEWARE = "http: {middlewares: {m: {%s}}}";
 
-    private static List<String> problems(String version, String text, List<String> validate, String input) {
+    private static List<String> errors(String version, String text, List<String> validate, String input) {
         Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
                         () -> new TraefikDialect(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
-                .problems(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text)));
+                .errors(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text)));
     }
 
-    private static List<String> problems(String version, String text) {
-        return problems(version, text, List.of(), "my.tmpl");
+    private static List<String> errors(String version, String text) {
+        return errors(version, text, List.of(), "my.tmpl");
     }
 
     @ParameterizedTest
@@ -55,13 +55,13 @@ class VersionsTest {
                     default -> MIDDLEWARE.formatted(keys);
                 };
 
-        assertThat(problems(before, text)).hasSize(1);
-        assertThat(problems(since, text)).isEmpty();
+        assertThat(errors(before, text)).hasSize(1);
+        assertThat(errors(since, text)).isEmpty();
     }
 
     @Test
     void aKeyThatCameLaterIsToldWithItsRelease() {
-        assertThat(problems("3.3.7", BALANCER.formatted("strategy: p2c")))
+        assertThat(errors("3.3.7", BALANCER.formatted("strategy: p2c")))
                 .containsExactly("traefik/out.yaml:1: unknown key 'strategy' in http.services.s.loadBalancer:"
                         + " this key needs Traefik 3.4.0, but this node runs 3.3.7");
     }
@@ -72,7 +72,7 @@ class VersionsTest {
         String text = BALANCER.formatted("strategy: leasttime");
 
         assertThat(new DynamicConfigurationCheck(() -> TraefikDialect.USUAL, Set::of)
-                        .problems(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text))))
+                        .errors(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text))))
                 .isEmpty();
     }
 
@@ -89,7 +89,7 @@ class VersionsTest {
                         .edge("https://app.node2.example.org"))
                 .text();
 
-        assertThat(problems(version, text)).isEmpty();
+        assertThat(errors(version, text)).isEmpty();
         assertThat(text.contains("strategy: \"p2c\""))
                 .isEqualTo(TraefikVersion.parse(version).orElseThrow().minor() >= 4);
         assertThat(text.contains("passiveHealthCheck"))
@@ -100,9 +100,8 @@ class VersionsTest {
     void aValidateCommandJudgesTheUsersTemplateInOurPlace() {
         String text = MIDDLEWARE.formatted("ofTomorrow: {a: b}");
 
-        assertThat(problems("3.6", text)).hasSize(1);
-        assertThat(problems("3.6", text, List.of("true"), "my.tmpl")).isEmpty();
-        assertThat(problems("3.6", text, List.of("true"), "builtin:traefik-http"))
-                .hasSize(1);
+        assertThat(errors("3.6", text)).hasSize(1);
+        assertThat(errors("3.6", text, List.of("true"), "my.tmpl")).isEmpty();
+        assertThat(errors("3.6", text, List.of("true"), "builtin:traefik-http")).hasSize(1);
     }
 }

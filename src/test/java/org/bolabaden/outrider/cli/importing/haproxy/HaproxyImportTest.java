@@ -58,7 +58,7 @@ class HaproxyImportTest {
     }
 
     @Test
-    void aGuardForTheBeginningOfAWordClosesTheServiceAbove() throws Exception {
+    void accessControlForTheBeginningOfAWordClosesTheServiceAbove() throws Exception {
         String office = " !{ src 10.8.0.0/24 }";
 
         assertThat(site("http-request deny if { path_beg /admin }" + office))

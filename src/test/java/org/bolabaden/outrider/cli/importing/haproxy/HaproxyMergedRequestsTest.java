@@ -73,7 +73,7 @@ class HaproxyMergedRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", TLS, "http-request deny unless { src 10.8.0.0/24 }"})
-    void pathsOfAnotherBackendWithTheSameGuardsAreOnlyNamed(String forAll) throws Exception {
+    void pathsOfAnotherBackendWithTheSameAccessRulesAreOnlyNamed(String forAll) throws Exception {
         assertThat(service(site(forAll, API), "*"))
                 .contains(
                         "this service now also gets /api*; in haproxy.cfg, line 11 (use_backend) sent such requests to api")

@@ -154,7 +154,7 @@ class HaproxyUnknownLinesTest {
         SourceFile second = SourceFile.of(
                 Path.of("b.cfg"), FILE.substring(FILE.indexOf("listen mail")).getBytes(StandardCharsets.UTF_8));
         String text = ImportedRegistryWriter.of(
-                ClassifiedImportFiles.read(List.of(first, second)).found(), Registry.EMPTY);
+                ClassifiedImportFiles.read(List.of(first, second)).results(), Registry.EMPTY);
 
         assertThat(closed(text)).isEqualTo("mail");
         assertThat(text).contains("line 1 (defaults of another file)");

@@ -54,15 +54,15 @@ class TraefikConfigImporterTest {
     }
 
     @Test
-    void aGuardedPrefixClosesTheServiceThatGetsItsOtherEndings() throws Exception {
-        String guarded = SHOP + ADMIN + "      traefik.http.routers.admin.middlewares: staff";
+    void aProtectedPrefixClosesTheServiceThatGetsItsOtherEndings() throws Exception {
+        String protectedRoute = SHOP + ADMIN + "      traefik.http.routers.admin.middlewares: staff";
 
-        assertThat(imported(guarded)).contains(CLOSED, "applies to shop.example.org/admin.x");
-        assertThat(imported(guarded.replace("/admin`", "/admin/`"))).doesNotContain(CLOSED);
+        assertThat(imported(protectedRoute)).contains(CLOSED, "applies to shop.example.org/admin.x");
+        assertThat(imported(protectedRoute.replace("/admin`", "/admin/`"))).doesNotContain(CLOSED);
     }
 
     @Test
-    void aGuardForSomeNamesOfAPatternClosesTheWiderService() throws Exception {
+    void accessControlForSomeNamesOfAPatternClosesTheWiderService() throws Exception {
         String text = imported(SHOP.replace("Host(`shop.example.org`)", "HostRegexp(`^[^.]+[.]a[.]org$$`)")
                 + ADMIN.replace("Host(`shop.example.org`)", "HostRegexp(`^pr-[0-9]+[.]a[.]org$$`)")
                 + "      traefik.http.routers.admin.middlewares: staff");

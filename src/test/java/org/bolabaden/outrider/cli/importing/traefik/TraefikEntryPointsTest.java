@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a service takes over from the entry point of its router, and which of its settings close the service. */
 class TraefikEntryPointsTest {
     private static final String SHOP = "shop: {rule: 'Host(`a.org`)', service: shop, %s}";
-    private static final String GUARDS = "office: {ipAllowList: {sourceRange: [10.8.0.0/24]}},"
+    private static final String ACCESS_RULES = "office: {ipAllowList: {sourceRange: [10.8.0.0/24]}},"
             + " ask: {forwardAuth: {address: 'http://10.8.0.9:9091/'}}, login: {basicAuth: {usersFile: staff}}";
     private static final String BALANCER = "proxyProtocol: {trustedIPs: [10.8.0.7]}";
 
     private static String at(String ofEntryPoint, String ofRouter) throws Exception {
         String entryPoint = "websecure: {address: ':443', " + ofEntryPoint + "}";
-        return service(traefik(entryPoint, dynamic(SHOP.formatted(ofRouter), GUARDS)), "a.org");
+        return service(traefik(entryPoint, dynamic(SHOP.formatted(ofRouter), ACCESS_RULES)), "a.org");
     }
 
     @Test
@@ -33,8 +33,8 @@ class TraefikEntryPointsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"office", "ask"})
-    void theProxyProtocolClosesAServiceThatMayGoByTheClientsAddress(String guard) throws Exception {
-        assertThat(at(BALANCER, "tls: {}, middlewares: [" + guard + "]"))
+    void theProxyProtocolClosesAServiceThatMayGoByTheClientsAddress(String accessRule) throws Exception {
+        assertThat(at(BALANCER, "tls: {}, middlewares: [" + accessRule + "]"))
                 .contains("could not be imported: proxyProtocol.trustedIPs of the entry point websecure", CLOSED);
     }
 

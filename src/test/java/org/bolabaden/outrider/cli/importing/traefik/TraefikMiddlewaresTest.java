@@ -105,7 +105,7 @@ class TraefikMiddlewaresTest {
     }
 
     @Test
-    void aCommentSaysIfTheGuardsRunInAnotherOrderNow() throws Exception {
+    void aCommentSaysIfTheAccessRulesRunInAnotherOrderNow() throws Exception {
         assertThat(behind(ASK, OFFICE)).contains("the order of its middlewares").doesNotContain(CLOSED);
         assertThat(behind(OFFICE, ASK)).doesNotContain("the order of its middlewares", CLOSED);
     }

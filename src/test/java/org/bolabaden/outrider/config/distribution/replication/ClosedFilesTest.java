@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.config.distribution.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.config.distribution.replication.ReplicaNode.START;
-import static org.bolabaden.outrider.config.distribution.replication.ReplicaNode.service;
+import static org.bolabaden.outrider.config.distribution.replication.ReplicationNode.START;
+import static org.bolabaden.outrider.config.distribution.replication.ReplicationNode.service;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClosedFilesTest {
     private static final String INCLUDE = "services.d/api.yaml";
 
-    private ReplicaNode alder;
-    private ReplicaNode birch;
+    private ReplicationNode alder;
+    private ReplicationNode birch;
 
     @BeforeEach
     void twoNodesAndANewInclude(@TempDir Path directory) throws IOException {
         chmod(directory, "rwxr-xr-x");
-        alder = new ReplicaNode(directory.resolve("alder"), START);
-        birch = new ReplicaNode(directory.resolve("birch"), START);
+        alder = new ReplicationNode(directory.resolve("alder"), START);
+        birch = new ReplicationNode(directory.resolve("birch"), START);
         alder.append(INCLUDE, "http:\n" + service("api"));
     }
 
@@ -35,11 +35,11 @@ class ClosedFilesTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 
-    private static String mode(ReplicaNode node, String file) throws IOException {
+    private static String mode(ReplicationNode node, String file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(node.etc.resolve(file)));
     }
 
-    private static void travel(ReplicaNode from, ReplicaNode to) throws IOException {
+    private static void travel(ReplicationNode from, ReplicationNode to) throws IOException {
         from.note();
         from.replica().noteReaders(from.settings());
         to.pull(from);
@@ -73,7 +73,7 @@ class ClosedFilesTest {
         assertThat(mode(birch, "services.yaml")).isEqualTo("rw-------");
         assertThat(mode(birch, INCLUDE)).isEqualTo("rw-r--r--");
         assertThat(birch.text(true)).isEmpty();
-        assertThat(birch.replica().edition()).isEqualTo(alder.replica().edition());
+        assertThat(birch.replica().current()).isEqualTo(alder.replica().current());
     }
 
     @Test
@@ -101,7 +101,7 @@ class ClosedFilesTest {
         RegistryVersionBundle sent = RegistryVersionCodec.read(alder.replica().text());
 
         birch.accept(RegistryVersionCodec.write(
-                new RegistryVersionBundle(sent.version(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
+                new RegistryVersionBundle(sent.version(), sent.ancestry(), sent.source(), sent.contents(), Map.of())));
         birch.replica().finish(birch.settings());
 
         assertThat(mode(birch, INCLUDE)).isEqualTo("rw-r-----");

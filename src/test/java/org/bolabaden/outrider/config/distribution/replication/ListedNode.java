@@ -58,8 +58,8 @@ final class ListedNode implements ReplicationPeers {
     private boolean running;
     private Peers peers;
     private FleetMembershipManager membership;
-    private RegistryReloader registry;
-    private RegistryReplicationStage editions;
+    private RegistryReloader reloader;
+    private RegistryReplicationStage replication;
 
     ListedNode(ListedFleet fleet, Path directory, String name, String address, String services) throws IOException {
         this.fleet = fleet;
@@ -87,23 +87,23 @@ final class ListedNode implements ReplicationPeers {
             RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
                     ? RegistryChangeGuard.NONE
                     : new HarmfulRegistryEditGuard(localVersion, () -> true, membership::known);
-            registry = new RegistryReloader(
+            reloader = new RegistryReloader(
                     files,
                     new RegistryHistory(files, state, events::add),
                     fleet::now,
                     events::add,
                     new RegistryReloader.Start(settings, Optional.empty(), false, guard),
                     Runnable::run);
-            editions = new RegistryReplicationStage(
+            replication = new RegistryReplicationStage(
                     files,
                     localVersion,
-                    registry,
+                    reloader,
                     () -> true,
                     this,
                     write -> reload(write.getAsBoolean()),
                     events::add);
             running = true;
-            configure(registry.running());
+            configure(reloader.running());
         } catch (ConfigurationException nothingToRun) {
             running = false;
         }
@@ -134,7 +134,7 @@ final class ListedNode implements ReplicationPeers {
 
     void reload(boolean allowShrink) {
         if (running) {
-            registry.reload(allowShrink).ifPresent(this::configure);
+            reloader.reload(allowShrink).ifPresent(this::configure);
         }
     }
 
@@ -146,12 +146,12 @@ final class ListedNode implements ReplicationPeers {
     /** Polls each peer once, and gives the replication one iteration. */
     void round() throws InterruptedException {
         if (running) {
-            List.copyOf(peers.members()).forEach(peer -> poll(peer.node(), peer.url()));
+            List.copyOf(peers.all()).forEach(peer -> poll(peer.node(), peer.url()));
             membership.tidy();
-            if (registry.isHeld()) {
+            if (reloader.isHeld()) {
                 reload(false);
             }
-            editions.turn();
+            replication.iterate();
         }
     }
 
@@ -161,7 +161,7 @@ final class ListedNode implements ReplicationPeers {
         if (asked.isEmpty() || !asked.get().name.couldBe(peer)) {
             peers = peers.failed(peer, "no answer", fleet.now());
         } else if (admission == PeerAdmission.REMOVED) {
-            membership.toldRemoved(peer);
+            membership.reportedRemoved(peer);
             peers = peers.failed(peer, admission.refusal(), fleet.now());
         } else {
             NodeReport report = asked.get().report();
@@ -172,7 +172,7 @@ final class ListedNode implements ReplicationPeers {
 
     private PeerAdmission admissionAt(ListedNode asked) {
         PeerAdmission admission = asked.membership.admit(PeerRequestSender.read(
-                earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
+                earlier ? null : membership.header(replication.version(), true), callsFrom.orElse(address)));
         return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? PeerAdmission.LISTED : admission;
     }
 
@@ -188,12 +188,12 @@ final class ListedNode implements ReplicationPeers {
                         Map.of(),
                         peers)
                 .withInterfaces(earlier ? Set.of() : membership.ownAddresses())
-                .publishing(editions.edition());
+                .withRegistryVersion(replication.version());
     }
 
     @Override
-    public Map<NodeName, RegistryVersion> editions() {
-        Map<NodeName, RegistryVersion> all = new TreeMap<>(membership.editions());
+    public Map<NodeName, RegistryVersion> versions() {
+        Map<NodeName, RegistryVersion> all = new TreeMap<>(membership.versions());
         if (earlier || fleet.has(Planted.ONLY_POLLED_PEERS_ARE_HEARD)) {
             all.keySet().removeAll(membership.fetchable().keySet());
         }
@@ -211,7 +211,7 @@ final class ListedNode implements ReplicationPeers {
     }
 
     @Override
-    public String fetchEdition(NodeName peer) throws IOException {
+    public String fetchVersion(NodeName peer) throws IOException {
         PeerRequestSender sender = membership.fetchable().get(peer);
         ListedNode asked = fleet.reached(
                         this,
@@ -226,16 +226,16 @@ final class ListedNode implements ReplicationPeers {
     }
 
     private String offered() throws IOException {
-        RegistryVersionBundle own = RegistryVersionCodec.read(editions.textForPeer());
-        RegistryVersionAncestry lineage = earlier
-                ? new RegistryVersionAncestry(own.lineage().ancestors(), Optional.empty(), false)
-                : own.lineage();
+        RegistryVersionBundle own = RegistryVersionCodec.read(replication.textForPeer());
+        RegistryVersionAncestry ancestry = earlier
+                ? new RegistryVersionAncestry(own.ancestry().ancestors(), Optional.empty(), false)
+                : own.ancestry();
         return RegistryVersionCodec.write(
-                new RegistryVersionBundle(own.version(), lineage, own.source(), own.contents(), own.readers()));
+                new RegistryVersionBundle(own.version(), ancestry, own.source(), own.contents(), own.readers()));
     }
 
     Registry inForce() {
-        return registry.running().registry();
+        return reloader.running().registry();
     }
 
     /** The address of each node in the registry in force, by name. */
@@ -253,15 +253,15 @@ final class ListedNode implements ReplicationPeers {
 
     /** Whether the files are those of the registry in force. */
     boolean isInStep() {
-        return registry.error().isEmpty();
+        return reloader.error().isEmpty();
     }
 
     Optional<String> held() {
-        return registry.heldChange().map(SuspiciousRegistryChange::why);
+        return reloader.heldChange().map(SuspiciousRegistryChange::why);
     }
 
     Optional<String> fault() {
-        return editions.fault();
+        return replication.fault();
     }
 
     FleetMembershipManager membership() {
@@ -281,7 +281,7 @@ final class ListedNode implements ReplicationPeers {
         try {
             return name
                     + (running
-                            ? " runs " + new TreeMap<>(list()) + " as " + editions.edition() + " " + held() + fault()
+                            ? " runs " + new TreeMap<>(list()) + " as " + replication.version() + " " + held() + fault()
                                     + causes()
                             : " is dead")
                     + ", file: " + text().replace('\n', '|');

@@ -22,7 +22,7 @@ class LocalRegistryVersionPropertyTest {
     @TempDir
     Path directory;
 
-    private final List<ReplicaNode> nodes = new ArrayList<>();
+    private final List<ReplicationNode> nodes = new ArrayList<>();
     private final List<String> edits = new ArrayList<>();
 
     static LongStream seeds() {
@@ -31,30 +31,30 @@ class LocalRegistryVersionPropertyTest {
 
     private void startNodes() throws IOException {
         for (int i = 0; i < NODES; i++) {
-            nodes.add(new ReplicaNode(directory.resolve("n" + i), ReplicaNode.START));
+            nodes.add(new ReplicationNode(directory.resolve("n" + i), ReplicationNode.START));
         }
     }
 
-    private void edit(ReplicaNode node, Random random) throws IOException {
+    private void edit(ReplicationNode node, Random random) throws IOException {
         String name = "edit" + edits.size();
         edits.add(name + ".example.org");
         if (random.nextBoolean()) {
-            node.append("services.yaml", ReplicaNode.service(name));
+            node.append("services.yaml", ReplicationNode.service(name));
         } else {
-            node.append("services.d/" + name + ".yaml", "http:\n" + ReplicaNode.service(name));
+            node.append("services.d/" + name + ".yaml", "http:\n" + ReplicationNode.service(name));
         }
     }
 
     private void everyPairTalksUntilNothingChanges() throws IOException {
         for (int round = 0; round < 4 * NODES; round++) {
-            for (ReplicaNode node : nodes) {
+            for (ReplicationNode node : nodes) {
                 node.note();
             }
-            if (nodes.stream().map(node -> node.replica().edition()).distinct().count() == 1) {
+            if (nodes.stream().map(node -> node.replica().current()).distinct().count() == 1) {
                 return;
             }
-            for (ReplicaNode node : nodes) {
-                for (ReplicaNode other : nodes) {
+            for (ReplicationNode node : nodes) {
+                for (ReplicationNode other : nodes) {
                     node.pull(other);
                 }
             }
@@ -67,8 +67,8 @@ class LocalRegistryVersionPropertyTest {
         Random random = new Random(seed);
         startNodes();
         for (int step = 0; step < STEPS; step++) {
-            ReplicaNode node = nodes.get(random.nextInt(NODES));
-            ReplicaNode other = nodes.get(random.nextInt(NODES));
+            ReplicationNode node = nodes.get(random.nextInt(NODES));
+            ReplicationNode other = nodes.get(random.nextInt(NODES));
             switch (random.nextInt(8)) {
                 case 0, 1 -> edit(node, random);
                 case 2, 3 -> node.note();
@@ -80,14 +80,14 @@ class LocalRegistryVersionPropertyTest {
         everyPairTalksUntilNothingChanges();
 
         StringBuilder kept = new StringBuilder(nodes.getFirst().text(false));
-        for (ReplicaNode node : nodes) {
+        for (ReplicationNode node : nodes) {
             assertThat(node.text(false)).isEqualTo(nodes.getFirst().text(false));
             kept.append(node.text(true));
         }
         assertThat(kept).contains(edits);
     }
 
-    private static void dieAfterAccepting(ReplicaNode node, ReplicaNode other) throws IOException {
+    private static void dieAfterAccepting(ReplicationNode node, ReplicationNode other) throws IOException {
         node.replica().finish(node.settings());
         node.accept(other.replica().text());
         node.restart();
@@ -98,19 +98,19 @@ class LocalRegistryVersionPropertyTest {
     void editsOneAfterTheOtherOnAnyNodesAllServeWithoutAConflictThoughANodeIsAway(long seed) throws IOException {
         Random random = new Random(seed);
         startNodes();
-        List<ReplicaNode> present = nodes.subList(1, NODES);
+        List<ReplicationNode> present = nodes.subList(1, NODES);
         for (int step = 0; step < 5; step++) {
-            ReplicaNode editor = present.get(random.nextInt(present.size()));
+            ReplicationNode editor = present.get(random.nextInt(present.size()));
             edit(editor, random);
             editor.note();
-            for (ReplicaNode node : present) {
+            for (ReplicationNode node : present) {
                 node.pull(editor);
             }
         }
 
         everyPairTalksUntilNothingChanges();
 
-        for (ReplicaNode node : nodes) {
+        for (ReplicationNode node : nodes) {
             assertThat(node.text(false)).contains(edits);
             assertThat(node.text(true)).isEmpty();
         }

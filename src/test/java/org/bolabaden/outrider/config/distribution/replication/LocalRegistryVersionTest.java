@@ -2,8 +2,8 @@ package org.bolabaden.outrider.config.distribution.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.bolabaden.outrider.config.distribution.replication.ReplicaNode.START;
-import static org.bolabaden.outrider.config.distribution.replication.ReplicaNode.service;
+import static org.bolabaden.outrider.config.distribution.replication.ReplicationNode.START;
+import static org.bolabaden.outrider.config.distribution.replication.ReplicationNode.service;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,16 +23,16 @@ class LocalRegistryVersionTest {
     @TempDir
     Path directory;
 
-    private ReplicaNode alder;
-    private ReplicaNode birch;
+    private ReplicationNode alder;
+    private ReplicationNode birch;
 
     @BeforeEach
     void twoNodesWithTheSameFiles() throws IOException {
-        alder = new ReplicaNode(directory.resolve("alder"), START);
-        birch = new ReplicaNode(directory.resolve("birch"), START);
+        alder = new ReplicationNode(directory.resolve("alder"), START);
+        birch = new ReplicationNode(directory.resolve("birch"), START);
     }
 
-    private static String offered(String first, String name, String content) throws IOException {
+    private static String shared(String first, String name, String content) throws IOException {
         SortedMap<String, byte[]> contents = new TreeMap<>();
         contents.put("services.yaml", first.getBytes(StandardCharsets.UTF_8));
         contents.put(name, content.getBytes(StandardCharsets.UTF_8));
@@ -63,7 +63,7 @@ class LocalRegistryVersionTest {
     }
 
     @Test
-    void filesWithAnErrorAreNotPassedOnAndAreKeptWhenAnEditionComes() throws IOException {
+    void filesWithAnErrorAreNotPassedOnAndAreKeptWhenAVersionComes() throws IOException {
         birch.append("services.yaml", "  half: [\n");
         birch.note();
         assertThat(alder.pull(birch)).isEmpty();
@@ -78,7 +78,7 @@ class LocalRegistryVersionTest {
 
     @Test
     void aNewNodeWithoutServicesTakesTheFleetsRegistryAndKeepsNoCopy() throws IOException {
-        ReplicaNode cedar = new ReplicaNode(directory.resolve("cedar"), "version: 1\n");
+        ReplicationNode cedar = new ReplicationNode(directory.resolve("cedar"), "version: 1\n");
 
         assertThat(alder.pull(cedar)).isEmpty();
         assertThat(cedar.pull(alder).orElseThrow().conflicts()).isEmpty();
@@ -86,7 +86,7 @@ class LocalRegistryVersionTest {
     }
 
     @Test
-    void halfAnEditionThatACrashLeftIsCompletedAndIsNoEdit() throws IOException {
+    void halfAVersionThatACrashLeftIsCompletedAndIsNoEdit() throws IOException {
         alder.append("services.d/shop.yaml", "http:\n" + service("shop"));
         alder.append("services.yaml", service("blog"));
         alder.note();
@@ -96,17 +96,17 @@ class LocalRegistryVersionTest {
         birch.restart();
         birch.note();
 
-        assertThat(birch.replica().edition()).isEqualTo(alder.replica().edition());
+        assertThat(birch.replica().current()).isEqualTo(alder.replica().current());
         assertThat(birch.text(false)).isEqualTo(alder.text(false));
         assertThat(birch.text(true)).isEmpty();
     }
 
     @Test
-    void anEditionThatDoesWhatRegistryMayForbidsIsRefusedWithThePlace() throws IOException {
+    void aVersionThatDoesWhatRegistryMayForbidsIsRefusedWithThePlace() throws IOException {
         String command =
                 "http:\n  x.example.org: {backends: ['10.8.0.9:80'], check: {type: exec, command: [/bin/true]}}\n";
 
-        assertRefused(offered(START, "services.d/x.yaml", command), "does not load here: services.d/x.yaml:2:");
+        assertRefused(shared(START, "services.d/x.yaml", command), "does not load here: services.d/x.yaml:2:");
     }
 
     @ParameterizedTest
@@ -121,27 +121,27 @@ class LocalRegistryVersionTest {
                 "secrets/token",
                 "a//b.yaml"
             })
-    void anEditionWritesNoFileWithAnotherKindOfName(String name) throws IOException {
+    void aVersionWritesNoFileWithAnotherKindOfName(String name) throws IOException {
         assertRefused(
-                offered("include: ['" + name + "']\n", name, "http: {}\n"), "is not a valid name for a shared file");
+                shared("include: ['" + name + "']\n", name, "http: {}\n"), "is not a valid name for a shared file");
     }
 
     @Test
-    void anEditionReplacesNoFileThatIsNotTheRegistrysAndFollowsNoLinkOut() throws IOException {
+    void aVersionReplacesNoFileThatIsNotTheRegistrysAndFollowsNoLinkOut() throws IOException {
         birch.append("traefik/traefik.yml", "api: {}\n");
         Files.createSymbolicLink(birch.etc.resolve("out"), Files.createDirectory(directory.resolve("elsewhere")));
 
         assertRefused(
-                offered("include: [traefik/traefik.yml]\n", "traefik/traefik.yml", "http: {}\n"),
+                shared("include: [traefik/traefik.yml]\n", "traefik/traefik.yml", "http: {}\n"),
                 "that services.yaml does not include");
-        assertRefused(offered("include: [out/x.yaml]\n", "out/x.yaml", "http: {}\n"), "leads out of");
-        assertRefused(offered(START, "smuggled.yaml", "anything"), "does not include");
+        assertRefused(shared("include: [out/x.yaml]\n", "out/x.yaml", "http: {}\n"), "leads out of");
+        assertRefused(shared(START, "smuggled.yaml", "anything"), "does not include");
     }
 
     @Test
-    void aTextThatIsNoEditionIsRefusedAndARegistryThatIsTooLargeIsNotOffered() throws IOException {
+    void aTextThatIsNoVersionIsRefusedAndARegistryThatIsTooLargeIsNotShared() throws IOException {
         assertRefused("bm8gZ3ppcA==", "not a version of services.yaml");
-        assertThatThrownBy(() -> offered(START, "large.yaml", " ".repeat(13_000_000)))
+        assertThatThrownBy(() -> shared(START, "large.yaml", " ".repeat(13_000_000)))
                 .hasMessageContaining("too large");
     }
 }

@@ -298,7 +298,7 @@ class NodeListEditsTest {
     }
 
     @Test
-    void aShortFileOnANodeOfAnEarlierReleaseStaysThereAndAnEditElsewhereMendsIt() throws Exception {
+    void aShortFileOnANodeOfAnEarlierReleaseStaysThereAndAnEditElsewhereFixesIt() throws Exception {
         fleetOf(3);
         fleet.node(2).earlier = true;
         fleet.node(2).start();

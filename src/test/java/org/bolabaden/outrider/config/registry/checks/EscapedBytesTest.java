@@ -18,9 +18,10 @@ class EscapedBytesTest {
 
     @Test
     void theLengthIsCountedInBytes() {
-        assertThat(EscapedBytes.parse("\\x00".repeat(EscapedBytes.MAX))).isPresent();
-        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MAX / 2))).isPresent();
-        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MAX / 2) + "x")).isEmpty();
+        assertThat(EscapedBytes.parse("\\x00".repeat(EscapedBytes.MAX_LENGTH))).isPresent();
+        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MAX_LENGTH / 2))).isPresent();
+        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MAX_LENGTH / 2) + "x"))
+                .isEmpty();
         assertThat(EscapedBytes.parse("PING").map(EscapedBytes::bytes))
                 .contains("PING".getBytes(StandardCharsets.US_ASCII));
     }

@@ -27,7 +27,7 @@ class RegexTest {
                     .mapToObj(at -> PIECES[at])
                     .collect(Collectors.joining("", "(", "){5}"));
             try {
-                if (RegexSizeEstimator.of(text) <= RegexSizeEstimator.MAX) {
+                if (RegexSizeEstimator.of(text) <= RegexSizeEstimator.MAX_STEPS) {
                     assertThat(RegexSizeEstimator.of(text))
                             .as(text)
                             .isGreaterThanOrEqualTo(Pattern.compile(text).programSize());

@@ -305,7 +305,7 @@ class RegistryLoadTest {
     }
 
     @Test
-    void certificatesAreVerifiedByTheServicesOwnAuthorities() throws ConfigurationException {
+    void certificatesAreVerifiedByTheServicesOwnCas() throws ConfigurationException {
         files.with(
                 "services.yaml",
                 "version: 1",
@@ -314,12 +314,12 @@ class RegistryLoadTest {
                 "  b: {tls: {ca: /etc/ca.pem}, backends: [{url: 'https://node1'}]}",
                 "  c: {backends: [{url: 'https://node1'}]}");
 
-        assertThat(files.service("a").backends().getFirst().upstreamTls())
+        assertThat(files.service("a").backends().getFirst().backendTls())
                 .isEqualTo(
                         new BackendTls(Optional.of(directory.resolve("tls/ca.pem")), Optional.of("edge.example.org")));
-        assertThat(files.service("b").backends().getFirst().upstreamTls())
+        assertThat(files.service("b").backends().getFirst().backendTls())
                 .isEqualTo(new BackendTls(Optional.of(Path.of("/etc/ca.pem")), Optional.empty()));
-        assertThat(files.service("c").backends().getFirst().upstreamTls()).isEqualTo(BackendTls.DEFAULT);
+        assertThat(files.service("c").backends().getFirst().backendTls()).isEqualTo(BackendTls.DEFAULT);
     }
 
     @Test
@@ -339,7 +339,7 @@ class RegistryLoadTest {
     }
 
     @Test
-    void aServiceNamesWhatItDependsOnAndWhenTroubleIsExpected() throws ConfigurationException {
+    void aServiceNamesWhatItDependsOnAndWhenFaultsAreExpected() throws ConfigurationException {
         files.with(
                 "services.yaml",
                 "version: 1",

@@ -40,7 +40,7 @@ class RegistryWatcherTest {
         write(configuration, "a");
         directory = new ConfigurationDirectory(configuration, java.util.Map.of());
         watcher = new RegistryWatcher(
-                directory::watched, () -> false, this::load, () -> RegistryWatcher.Patience.PLAIN, told::set);
+                directory::watched, () -> false, this::load, () -> RegistryWatcher.SettleTime.PLAIN, told::set);
         load();
         watcher.start();
         await().until(() -> loads.get() == 2);
@@ -129,7 +129,7 @@ class RegistryWatcherTest {
                         throw failure;
                     }
                 },
-                () -> RegistryWatcher.Patience.PLAIN,
+                () -> RegistryWatcher.SettleTime.PLAIN,
                 told::set)) {
             second.start();
             for (int i = 0; calls.get() < 2; i++) {
@@ -147,8 +147,8 @@ class RegistryWatcherTest {
     void whatATransferWritesIsNotLoadedBeforeItIsStill() throws Exception {
         watcher.close();
         AtomicInteger seen = new AtomicInteger();
-        RegistryWatcher.Patience timeout =
-                new RegistryWatcher.Patience(Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofSeconds(3));
+        RegistryWatcher.SettleTime timeout =
+                new RegistryWatcher.SettleTime(Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofSeconds(3));
         try (RegistryWatcher patient =
                 new RegistryWatcher(directory::watched, () -> false, seen::incrementAndGet, () -> timeout, told::set)) {
             patient.start();
@@ -174,8 +174,8 @@ class RegistryWatcherTest {
         watcher.close();
         List<Boolean> there = new CopyOnWriteArrayList<>();
         Path file = configuration.resolve("services.yaml");
-        RegistryWatcher.Patience patient =
-                new RegistryWatcher.Patience(Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofSeconds(30));
+        RegistryWatcher.SettleTime patient =
+                new RegistryWatcher.SettleTime(Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofSeconds(30));
         watcher = new RegistryWatcher(
                 directory::watched, () -> false, () -> there.add(Files.exists(file)), () -> patient, told::set);
 

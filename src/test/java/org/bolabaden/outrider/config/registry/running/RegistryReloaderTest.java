@@ -212,7 +212,7 @@ class RegistryReloaderTest {
     }
 
     @Test
-    void aFileMendedAfterSuchAStartIsLoaded() throws ConfigurationException {
+    void aFileFixedAfterSuchAStartIsLoaded() throws ConfigurationException {
         fixture.start();
         RegistryReloader stage = fixture.broken().start();
 
@@ -225,7 +225,7 @@ class RegistryReloaderTest {
     }
 
     @Test
-    void aFileMendedToWhatItWasEndsTheFault() throws ConfigurationException {
+    void aFileFixedToWhatItWasEndsTheFault() throws ConfigurationException {
         fixture.start();
         RegistryReloader stage = fixture.broken().start();
 

@@ -179,7 +179,11 @@ class RegistryRollbackTest {
     void aWatcherOfTheStageNoticesThePin() throws RollbackException {
         AtomicInteger reports = new AtomicInteger();
         try (RegistryWatcher watcher = new RegistryWatcher(
-                stage::watched, () -> false, reports::incrementAndGet, () -> RegistryWatcher.Patience.PLAIN, e -> {})) {
+                stage::watched,
+                () -> false,
+                reports::incrementAndGet,
+                () -> RegistryWatcher.SettleTime.PLAIN,
+                e -> {})) {
             watcher.start();
             Awaitility.await().until(() -> reports.get() == 1);
 

@@ -207,12 +207,12 @@ class RegistryRightsTest {
     private static void look(String path, Schema<?> form, Set<String> open) {
         switch (form) {
             case RestrictedSchema<?> asks -> {}
-            case PositionAwareSchema<?, ?> located -> look(path, located.form(), open);
+            case PositionAwareSchema<?, ?> located -> look(path, located.inner(), open);
             case ListSchema<?> list when list.expected().startsWith("a list of words") -> open.add(path);
             case ListSchema<?> list -> look(path, list.item(), open);
             case DictionarySchema<?, ?> table -> look(path + ".NAME", table.value(), open);
             case FixedKeyMappingSchema<?> mapping ->
-                mapping.keys().forEach(key -> look(path + "." + key.name(), key.form(), open));
+                mapping.keys().forEach(key -> look(path + "." + key.name(), key.schema(), open));
             case ShorthandSchema<?> either -> {
                 look(path, either.brief(), open);
                 look(path, either.full(), open);

@@ -184,7 +184,7 @@ class ErrorHintsTest {
         "git@example.org:${NAME}.git, has a variable"
     })
     void aVariableInARepositoryIsRefused(String repository, String remedy) {
-        assertThat(GitUrlValidator.fault(repository).orElse("")).contains(remedy);
+        assertThat(GitUrlValidator.error(repository).orElse("")).contains(remedy);
     }
 
     @Test

@@ -37,7 +37,7 @@ class ProxyHopProbeTest {
             NodeSettings.Template template = new NodeSettings.Template(
                     "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of());
             StartedFiles.WRITER.keep(
-                    OutriderOwnedRouterFile.rendered(List.of(template)),
+                    OutriderOwnedRouterFile.outputs(List.of(template)),
                     new HopProbeRouters(List.of(routersAt), List.of(nodeAddress), Optional.empty()));
             traefik.write("later.yaml", "http: {routers: {later: {rule: 'Path(`/`)', service: noop@internal}}}");
             traefik.awaitRouter("later");

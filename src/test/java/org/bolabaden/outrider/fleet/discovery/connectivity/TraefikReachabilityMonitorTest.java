@@ -25,7 +25,7 @@ class TraefikReachabilityMonitorTest {
     private static final Duration OFTEN = Duration.ofMillis(20);
     private static final TlsHelloProbe PATIENT = new TlsHelloProbe(Optional.empty(), SECOND, SECOND.multipliedBy(30));
 
-    private final RunningEdgeWatcher running = new RunningEdgeWatcher();
+    private final RunningReachabilityMonitor running = new RunningReachabilityMonitor();
     private final PlainPort edge = new PlainPort();
     private final TraefikReachabilityMonitor edges = running.edges;
 
@@ -43,7 +43,7 @@ class TraefikReachabilityMonitorTest {
     }
 
     @Test
-    void followersOfOneEdgeShareEachCheckAtThePaceOfTheMostDemanding() {
+    void listenersOfOneEdgeShareEachCheckAtThePaceOfTheMostDemanding() {
         AtomicInteger seldom = new AtomicInteger();
         edges.connectTo(counting(seldom, Duration.ofHours(1)), Set.of(edge.address));
         await().until(() -> seldom.get() == 1);
@@ -56,10 +56,10 @@ class TraefikReachabilityMonitorTest {
     }
 
     @Test
-    void aGreetingThatPassesStandsInForTheConnectionOfTheSameBeat() throws IOException {
+    void aHelloProbeThatPassesStandsInForTheConnectionOfTheSameBatch() throws IOException {
         edge.open();
         AtomicInteger results = new AtomicInteger();
-        edges.greet((_, _) -> SECOND, Map.of(edge.address, PATIENT));
+        edges.sendHellosTo((_, _) -> SECOND, Map.of(edge.address, PATIENT));
         edges.connectTo(counting(results, SECOND), Set.of(edge.address));
 
         await().until(() -> results.get() - running.connections.get() >= 2);
@@ -68,10 +68,10 @@ class TraefikReachabilityMonitorTest {
     }
 
     @Test
-    void aTraefikThatHangsFailsTheGreetingAfterTheShortestTimeoutAndKeepsItsLink() throws IOException {
+    void aTraefikThatHangsFailsTheHelloProbeAfterTheShortestTimeoutAndKeepsItsLink() throws IOException {
         edge.hang();
-        edges.greet((_, _) -> OFTEN, Map.of(edge.address, new TlsHelloProbe(Optional.empty(), OFTEN, OFTEN)));
-        edges.greet((_, _) -> SECOND, Map.of(edge.address, PATIENT));
+        edges.sendHellosTo((_, _) -> OFTEN, Map.of(edge.address, new TlsHelloProbe(Optional.empty(), OFTEN, OFTEN)));
+        edges.sendHellosTo((_, _) -> SECOND, Map.of(edge.address, PATIENT));
         edges.connectTo((_, _) -> OFTEN, Set.of(edge.address));
 
         await().until(() -> edges.state(edge.address).failures().failures() >= 3 && running.connections.get() >= 3);
@@ -103,39 +103,39 @@ class TraefikReachabilityMonitorTest {
     @Test
     void aHopIsNotTestedWhileItsEdgeIsDownAndAtOnceWhenItIsBack() throws IOException {
         NodeEntryPoint entryPoint = new NodeEntryPoint(new NodeName("far"), EntryPointScheme.HTTPS);
-        Map<NodeEntryPoint, PeerEntryPointProber.Request> wanted = Map.of(
+        Map<NodeEntryPoint, PeerEntryPointProber.Request> desired = Map.of(
                 entryPoint, new PeerEntryPointProber.Request(edge.address, Optional.of("settings"), false, true));
         PeerEntryPointProber hops = new PeerEntryPointProber(Map.of(), edges);
         TraefikReachabilityListener link = (_, _) -> OFTEN;
         edges.connectTo(link, Set.of(edge.address));
         await().until(() -> edges.state(edge.address).isDown());
         running.freeze();
-        assertThat(hops.run(wanted)).isEmpty();
+        assertThat(hops.run(desired)).isEmpty();
         edge.open();
 
         await().until(() -> hops.pause().isZero());
-        assertThat(hops.run(wanted)).isEmpty();
+        assertThat(hops.run(desired)).isEmpty();
         assertThat(edge.answered).hasValue(0);
 
         edges.connectTo(link, Set.of());
-        assertThat(hops.run(wanted)).containsKey(entryPoint);
+        assertThat(hops.run(desired)).containsKey(entryPoint);
     }
 
     @Test
-    void aPassedPortWithACopyFallsSilentAndReturnsByTheWatchersGreetings() throws IOException {
+    void aPassthroughPortWithACopyFallsSilentAndReturnsByTheMonitorsHelloProbes() throws IOException {
         PassthroughPortProber.Port port = new PassthroughPortProber.Port(edge.address, 443);
-        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> wanted =
+        Map<PassthroughPortProber.Port, PassthroughPortProber.Request> desired =
                 Map.of(port, new PassthroughPortProber.Request("settings", true, true));
         Semaphore woken = new Semaphore(0);
         PassthroughPortProber ports = new PassthroughPortProber(Set.of(port), edges, woken::release);
-        edges.greet((_, _) -> OFTEN, Map.of(edge.address, PATIENT));
+        edges.sendHellosTo((_, _) -> OFTEN, Map.of(edge.address, PATIENT));
         edge.open();
-        assertThat(ports.run(wanted).silent()).isEmpty();
+        assertThat(ports.run(desired).silent()).isEmpty();
 
         edge.close();
-        await().until(() -> woken.tryAcquire() && ports.run(wanted).silent().contains(port));
+        await().until(() -> woken.tryAcquire() && ports.run(desired).silent().contains(port));
 
         edge.open();
-        await().until(() -> woken.tryAcquire() && ports.run(wanted).silent().isEmpty());
+        await().until(() -> woken.tryAcquire() && ports.run(desired).silent().isEmpty());
     }
 }

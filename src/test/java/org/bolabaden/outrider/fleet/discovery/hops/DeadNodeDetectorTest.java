@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConnectOutcome;
 import org.bolabaden.outrider.fleet.discovery.connectivity.PlainPort;
-import org.bolabaden.outrider.fleet.discovery.connectivity.RunningEdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.connectivity.RunningReachabilityMonitor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class DeadNodeDetectorTest {
     private static final Instant HEARD = Instant.EPOCH;
     private static final PeerContact SILENT = new PeerContact(Set.of(), Map.of(FAR, HEARD));
 
-    private final RunningEdgeWatcher running = new RunningEdgeWatcher();
+    private final RunningReachabilityMonitor running = new RunningReachabilityMonitor();
     private final PlainPort edge = new PlainPort();
     private final AtomicInteger changes = new AtomicInteger();
 

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.telling;
 
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public final class HopChoicesFleet {
     public static final String NODES = "10.8.0.0/24";
 
-    public final Map<NodeName, NodeRoutes> offers =
+    public final Map<NodeName, NodeRoutes> routesByNode =
             new TreeMap<>(Map.of(node(1), telling(at("10.8.0.1"), true, entryPoint())));
     final Map<String, List<InetAddress>> resolved = new HashMap<>();
     final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
@@ -57,12 +57,12 @@ public final class HopChoicesFleet {
 
     /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
     public void has(int node, TraefikCapabilities.OfEntryPoint entryPoint, NodeRoute... routes) {
-        offers.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
+        routesByNode.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
     }
 
-    public void has(int node, TraefikCapabilities facts, NodeRoute... routes) {
+    public void has(int node, TraefikCapabilities capabilities, NodeRoute... routes) {
         NodeRoutes plain = at("10.8.0." + node, routes);
-        offers.put(
+        routesByNode.put(
                 node(node),
                 new NodeRoutes(
                         plain.edge(),
@@ -72,7 +72,7 @@ public final class HopChoicesFleet {
                         List.of(),
                         List.of(),
                         Optional.empty(),
-                        Optional.of(facts)));
+                        Optional.of(capabilities)));
     }
 
     /**
@@ -103,13 +103,13 @@ public final class HopChoicesFleet {
     }
 
     void reports(int node, NodeLinkReport links) {
-        offers.computeIfPresent(node(node), (_, routes) -> routes.with(links));
+        routesByNode.computeIfPresent(node(node), (_, routes) -> routes.with(links));
     }
 
     public HopChoices choices() {
         return new HopChoices(
                 node(1),
-                offers,
+                routesByNode,
                 new NodeAddresses(Map.of(node(2), address(2), node(3), address(3)), address(1)),
                 new HopProbeSnapshot(key, resolved, proofs, "", through, faults));
     }

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.telling;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.telling;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
@@ -47,8 +47,8 @@ class HopChoicesTest {
     @TempDir
     Path directory;
 
-    private final Map<NodeName, NodeRoutes> offers =
-            new TreeMap<>(Map.of(Offers.HERE, telling(at("10.8.0.1"), true, entryPoint())));
+    private final Map<NodeName, NodeRoutes> routesByNode =
+            new TreeMap<>(Map.of(TestRoutes.HERE, telling(at("10.8.0.1"), true, entryPoint())));
     private final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
     private final Set<NodeEntryPoint> through = new HashSet<>();
 
@@ -57,7 +57,7 @@ class HopChoicesTest {
     }
 
     private void has(int node, NodeRoute... routes) {
-        offers.put(https(node).node(), telling(at("10.8.0." + node, routes), true, entryPoint(NODES)));
+        routesByNode.put(https(node).node(), telling(at("10.8.0." + node, routes), true, entryPoint(NODES)));
     }
 
     private void proven(int node, boolean entryPoint, boolean asNode, boolean carries) {
@@ -73,12 +73,12 @@ class HopChoicesTest {
                 directory.resolve("services.yaml"),
                 "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}, node3: {address: 10.8.0.3}}\n");
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
-        HopProbeSnapshot known = new HopProbeSnapshot("k", Map.of(), proofs, "", through, Map.of());
+        HopProbeSnapshot snapshot = new HopProbeSnapshot("k", Map.of(), proofs, "", through, Map.of());
         return SharedServicesFixture.shared(
                 configDirectory.settings(),
                 configDirectory.registry(configDirectory.settings()),
-                new DiscoveredServicesMergeResult.Input(offers, Map.of(), known, "", AbsentNodes.ALL_ALIVE),
-                Offers.NOW);
+                new DiscoveredServicesMergeResult.Input(routesByNode, Map.of(), snapshot, "", AbsentNodes.ALL_ALIVE),
+                TestRoutes.NOW);
     }
 
     private HopRouterSettings variant() throws Exception {
@@ -86,7 +86,7 @@ class HopChoicesTest {
                 .service(new ServiceName(SHOP))
                 .flatMap(Service::route)
                 .orElseThrow()
-                .variants()
+                .routers()
                 .getFirst();
     }
 
@@ -102,7 +102,7 @@ class HopChoicesTest {
 
     @Test
     void aRouteThatNeedsTheAddressIsRefusedUntilTheHopIsProvenToItsEnd() throws Exception {
-        has(2, Offers.needing(route(SHOP), PLUGIN));
+        has(2, TestRoutes.needing(route(SHOP), PLUGIN));
         proven(2, true, true, false);
         isRefused(
                 "bans@file",
@@ -126,7 +126,7 @@ class HopChoicesTest {
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
 
         proven(2, true, true, true);
-        offers.put(Offers.OTHER, telling(at("10.8.0.2", route(SHOP)), true, entryPoint()));
+        routesByNode.put(TestRoutes.OTHER, telling(at("10.8.0.2", route(SHOP)), true, entryPoint()));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
         assertThat(shared().registry().hopConfig().listener()).isEmpty();
     }
@@ -139,7 +139,7 @@ class HopChoicesTest {
         proven(3, true, true, true);
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
 
-        has(2, route(SHOP).gone(Offers.NOW));
+        has(2, route(SHOP).gone(TestRoutes.NOW));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
         assertThat(variant().edges()).containsOnlyKeys(https(3).node());
     }
@@ -152,17 +152,17 @@ class HopChoicesTest {
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
         assertThat(variant().edges()).hasSize(2);
 
-        has(2, Offers.needing(route(SHOP), PLUGIN));
-        has(3, Offers.needing(route(SHOP), PLUGIN));
+        has(2, TestRoutes.needing(route(SHOP), PLUGIN));
+        has(3, TestRoutes.needing(route(SHOP), PLUGIN));
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.PROXY_POOL);
-        assertThat(variant().edges()).containsOnlyKeys(Offers.OTHER);
+        assertThat(variant().edges()).containsOnlyKeys(TestRoutes.OTHER);
     }
 
     @Test
     void aLoginThatReadsTheHeaderIsNotServedThroughAMasqueradeNorByANodeThatBelievesMoreProxies() throws Exception {
         has(
                 2,
-                Offers.needing(
+                TestRoutes.needing(
                         route(SHOP),
                         HeaderHopRequirements.of(
                                 HeaderHopRequirements.Level.FORWARDED, "sso@file reads the header", false)));
@@ -172,8 +172,8 @@ class HopChoicesTest {
         proven(2, true, true, false);
         assertThat(variant().hopKind()).isEqualTo(HopRouterSettings.HopKind.HEADERS);
 
-        offers.put(
-                Offers.HERE,
+        routesByNode.put(
+                TestRoutes.HERE,
                 telling(
                         at("10.8.0.1"),
                         true,
@@ -183,12 +183,12 @@ class HopChoicesTest {
     }
 
     @Test
-    void aGuardOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
-        has(2, Offers.needing(route(SHOP), HeaderHopRequirements.repeating("ab12", "bans@file is a plugin")));
+    void anAccessControlOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
+        has(2, TestRoutes.needing(route(SHOP), HeaderHopRequirements.repeating("ab12", "bans@file is a plugin")));
         isRefused("does not have the same");
 
-        offers.put(
-                Offers.HERE,
+        routesByNode.put(
+                TestRoutes.HERE,
                 telling(
                         at("10.8.0.1"),
                         true,
@@ -198,7 +198,7 @@ class HopChoicesTest {
 
     @Test
     void aHostThatDiffersAtAnInternalEntryPointIsNotSentThere() throws Exception {
-        has(2, Offers.needing(route(SHOP), HeaderHopRequirements.NONE.withExactEntryPoint(true)));
+        has(2, TestRoutes.needing(route(SHOP), HeaderHopRequirements.NONE.withExactEntryPoint(true)));
         proven(2, false, false, false);
         isRefused("does not lead to the entry point websecure");
 
@@ -207,33 +207,34 @@ class HopChoicesTest {
     }
 
     @Test
-    void requestsForARouterThatStaysAtHomeDoNotFallToAnotherNodesContainer() throws Exception {
+    void requestsForARouterThatStaysLocalOnlyDoNotFallToAnotherNodesContainer() throws Exception {
         String api = "Host(`" + SHOP + "`) && PathPrefix(`/api`)";
-        offers.put(Offers.OTHER, Offers.keeping(at("10.8.0.2", route(SHOP)), SHOP, api, api.length()));
+        routesByNode.put(TestRoutes.OTHER, TestRoutes.keeping(at("10.8.0.2", route(SHOP)), SHOP, api, api.length()));
         assertThat(shared().registry().hopConfig().closed())
                 .as("the owner gets all of the host")
                 .isEmpty();
 
-        offers.put(Offers.OTHER, Offers.keeping(at("10.8.0.2"), SHOP, api, api.length()));
+        routesByNode.put(TestRoutes.OTHER, TestRoutes.keeping(at("10.8.0.2"), SHOP, api, api.length()));
         has(3, route(SHOP));
         assertThat(shared().registry().hopConfig().closed()).singleElement().satisfies(closed -> {
             assertThat(closed.rule()).isEqualTo(api);
-            assertThat(closed.priority()).isGreaterThan(Offers.priority(route(SHOP)));
+            assertThat(closed.priority()).isGreaterThan(TestRoutes.priority(route(SHOP)));
         });
     }
 
     @Test
     void anotherApplicationWithTheSameRuleAndAHigherPriorityGetsTheRequestsAsOnOneHost() throws Exception {
         String rule = "Host(`" + SHOP + "`)";
-        offers.put(Offers.HERE, telling(at("10.8.0.1", Offers.ranking(route(SHOP), 100)), true, entryPoint()));
-        has(2, route(SHOP, rule, "guarded", 80, Offers.NOW, 101));
+        routesByNode.put(
+                TestRoutes.HERE, telling(at("10.8.0.1", TestRoutes.ranking(route(SHOP), 100)), true, entryPoint()));
+        has(2, route(SHOP, rule, "guarded", 80, TestRoutes.NOW, 101));
 
         assertThat(shared().registry().services().values())
                 .filteredOn(service -> !service.hasLocal())
                 .singleElement()
                 .satisfies(service -> assertThat(service.route()
                                 .orElseThrow()
-                                .variants()
+                                .routers()
                                 .getFirst()
                                 .priority())
                         .isEqualTo(101));
@@ -242,7 +243,7 @@ class HopChoicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "10.8.0.1", "10.8.0.3", "192.168.1.1", "0.0.0.0"})
     void aPeerThatNamesAnEdgeWhichIsNotItsOwnGetsNoClients(String edge) throws Exception {
-        offers.put(Offers.OTHER, at(edge, route(SHOP)));
+        routesByNode.put(TestRoutes.OTHER, at(edge, route(SHOP)));
 
         assertThat(shared().registry().services()).isEmpty();
     }
@@ -250,8 +251,8 @@ class HopChoicesTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.8.0.2", "node2", "NODE2"})
     void aPeerIsReachedAtItsAddressOrByItsName(String edge) throws Exception {
-        offers.put(Offers.OTHER, at(edge, route(SHOP)));
+        routesByNode.put(TestRoutes.OTHER, at(edge, route(SHOP)));
 
-        assertThat(variant().edges()).containsOnlyKeys(Offers.OTHER);
+        assertThat(variant().edges()).containsOnlyKeys(TestRoutes.OTHER);
     }
 }

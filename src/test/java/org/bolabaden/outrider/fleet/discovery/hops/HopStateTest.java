@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshotFile;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -33,8 +33,8 @@ class HopStateTest {
 
     @Test
     void whatWasProvenIsKnownAfterARestart() throws IOException {
-        NodeEntryPoint entryPoint = new NodeEntryPoint(Offers.OTHER, EntryPointScheme.HTTPS);
-        HopProbeSnapshot known = new HopProbeSnapshot(
+        NodeEntryPoint entryPoint = new NodeEntryPoint(TestRoutes.OTHER, EntryPointScheme.HTTPS);
+        HopProbeSnapshot snapshot = new HopProbeSnapshot(
                 "0f".repeat(16),
                 Map.of("node2", List.of(InetAddress.ofLiteral("10.8.0.2"), InetAddress.ofLiteral("fd00::2"))),
                 Map.of(entryPoint, new HopProbeResult(new Endpoint("10.8.0.2", 443), true, false, true)),
@@ -42,10 +42,10 @@ class HopStateTest {
                 Set.of(entryPoint),
                 Map.of());
 
-        HopProbeSnapshotFile.in(directory).write(known);
+        HopProbeSnapshotFile.in(directory).write(snapshot);
 
-        assertThat(HopProbeSnapshotFile.in(directory).read()).isEqualTo(known);
-        assertThat(known.toString()).doesNotContain(known.key());
+        assertThat(HopProbeSnapshotFile.in(directory).read()).isEqualTo(snapshot);
+        assertThat(snapshot.toString()).doesNotContain(snapshot.key());
     }
 
     @ParameterizedTest
@@ -72,12 +72,12 @@ class HopStateTest {
         HopProbeSnapshot proven = new HopProbeSnapshot(
                 "key",
                 Map.of(),
-                Map.of(new NodeEntryPoint(Offers.OTHER, EntryPointScheme.HTTPS), carrying),
+                Map.of(new NodeEntryPoint(TestRoutes.OTHER, EntryPointScheme.HTTPS), carrying),
                 "",
                 Set.of(),
                 Map.of());
-        assertThat(NodeCaCertificates.wantedCopy(settings, proven, text))
-                .contains(new PlannedProxyFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
+        assertThat(NodeCaCertificates.desiredCopy(settings, proven, text))
+                .contains(new PlannedProxyFiles.CaCopy(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
     }
 
     private NodeSettings withAuthorityFile() throws Exception {

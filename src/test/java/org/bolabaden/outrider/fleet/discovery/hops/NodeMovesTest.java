@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.hops;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,26 +41,27 @@ class NodeMovesTest {
     }
 
     private static Map<NodeName, NodeRoutes> says(NodeName node, String edge) {
-        return Map.of(node, Offers.at(edge, Offers.route("shop.example.org")));
+        return Map.of(node, TestRoutes.at(edge, TestRoutes.route("shop.example.org")));
     }
 
     private static HopProbeSnapshot proven(NodeName node, String address) {
         NodeEntryPoint entryPoint = new NodeEntryPoint(node, EntryPointScheme.HTTPS);
-        HopProbeResult proof = new HopProbeResult(new Endpoint(address, 443), true, true, true);
-        return new HopProbeSnapshot("key", Map.of(), Map.of(entryPoint, proof), "", Set.of(entryPoint), Map.of());
+        HopProbeResult result = new HopProbeResult(new Endpoint(address, 443), true, true, true);
+        return new HopProbeSnapshot("key", Map.of(), Map.of(entryPoint, result), "", Set.of(entryPoint), Map.of());
     }
 
     /** After that step: the nodes that get the shop's requests, each with its address. */
-    private String servedFrom(String entry, Map<NodeName, NodeRoutes> said, HopProbeSnapshot hops) throws Exception {
+    private String servedFrom(String entry, Map<NodeName, NodeRoutes> reported, HopProbeSnapshot hops)
+            throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(
                 directory.resolve("services.yaml"), "version: 1\nnodes: {node1: {address: 10.8.0.1}, " + entry + "}\n");
         ConfigurationDirectory read = new ConfigurationDirectory(directory, Map.of());
         Configuration configured = new Configuration(read.settings(), read.registry(read.settings()), now);
-        moves = moves.after(configured, said, hops, now);
+        moves = moves.after(configured, reported, hops, now);
         Map<NodeName, String> serving = new TreeMap<>();
-        HopChoices.of(configured.settings(), configured.registry(), moves.offers(), moves.hops())
-                .offers()
+        HopChoices.of(configured.settings(), configured.registry(), moves.routesByNode(), moves.hops())
+                .routesByNode()
                 .forEach((node, word) -> word.routes()
                         .forEach(route -> serving.put(node, word.edge().getHost())));
         return serving.toString();
@@ -101,12 +102,12 @@ class NodeMovesTest {
         assertThat(servedFrom(renamed, Map.of(), HopProbeSnapshot.NOTHING)).isEqualTo("{node2=10.8.0.2}");
         assertThat(servedFrom(renamed, heard, HopProbeSnapshot.NOTHING)).isEqualTo("{node2=10.8.0.2}");
         assertThat(servedFrom(renamed, heard, proven(RENAMED, "10.8.0.2"))).isEqualTo("{beech=10.8.0.2}");
-        assertThat(moves.offers()).containsOnlyKeys(OTHER, RENAMED);
+        assertThat(moves.routesByNode()).containsOnlyKeys(OTHER, RENAMED);
 
         now = now.plus(Duration.ofMinutes(2));
         servedFrom(renamed, heard, proven(RENAMED, "10.8.0.2"));
 
-        assertThat(moves.offers()).containsOnlyKeys(RENAMED);
+        assertThat(moves.routesByNode()).containsOnlyKeys(RENAMED);
     }
 
     @Test

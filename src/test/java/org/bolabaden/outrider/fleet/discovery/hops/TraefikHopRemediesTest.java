@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.TraefikCapabilitiesReader;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
@@ -58,12 +58,12 @@ class TraefikHopRemediesTest {
                     config, new TraefikEntryPointNames(Optional.empty(), Optional.of("web"), false, false));
             return new TraefikHopRemedies(settings, api.usesTlsChallenge(), hasResolver)
                     .lines(
-                            Offers.choices(
-                                    Offers.telling(Offers.at("10.8.0.1"), true, facts),
-                                    Offers.telling(
-                                            Offers.at("10.8.0.2", Offers.route("cloud.example.org")),
+                            TestRoutes.choices(
+                                    TestRoutes.telling(TestRoutes.at("10.8.0.1"), true, facts),
+                                    TestRoutes.telling(
+                                            TestRoutes.at("10.8.0.2", TestRoutes.route("cloud.example.org")),
                                             true,
-                                            Offers.entryPoint()),
+                                            TestRoutes.entryPoint()),
                                     HopProbeSnapshot.NOTHING),
                             DiscoveryRules.ALL);
         }

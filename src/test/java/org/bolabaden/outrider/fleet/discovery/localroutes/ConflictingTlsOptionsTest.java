@@ -6,7 +6,7 @@ import java.net.URI;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,13 +31,13 @@ class ConflictingTlsOptionsTest {
                 .config()
                 .withTlsOptionsOf(
                         FileConfigParser.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
-        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+        NodePublicEntryPoints entryPoints = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
 
-        RouterSharingRules.Judged judged =
-                new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
+        RouterSharingRules.Judged judged = new RouterSharingRules(TestRoutes.HERE, DiscoveryRules.ALL, TestRoutes.NODES)
+                .judge(config, entryPoints, TestRoutes.NOW);
 
-        assertThat(judged.offered())
+        assertThat(judged.shared())
                 .filteredOn(route -> route.host().text().equals("a.example.org"))
                 .extracting(route ->
                         route.variant(EntryPointScheme.HTTPS).orElseThrow().tlsOptions())

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -43,23 +43,23 @@ class CopyLabelsTest {
                 DiscoveryRules.ALL.schedule(),
                 Map.of(),
                 Stream.of(ownRouters).collect(Collectors.toMap(router -> router, _ -> CopyPolicy.THIS_NODE_ONLY)));
-        return new RouterSharingRules(Offers.HERE, rules, Offers.NODES)
+        return new RouterSharingRules(TestRoutes.HERE, rules, TestRoutes.NODES)
                 .judge(
                         traefik,
                         NodePublicEntryPoints.find(
                                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints()),
-                        Offers.NOW);
+                        TestRoutes.NOW);
     }
 
     @Test
     void theWordOfOneRouterHoldsForItsWholeHostAndReachesTheOtherNodes() {
-        List<NodeRoute> offered = judge("one-at-a-time").offered();
+        List<NodeRoute> shared = judge("one-at-a-time").shared();
 
-        assertThat(offered)
+        assertThat(shared)
                 .hasSize(3)
                 .allMatch(route -> (route.copyPolicy() == CopyPolicy.ONE_AT_A_TIME)
                         == route.host().text().equals("a.example.org"));
-        for (NodeRoute route : offered) {
+        for (NodeRoute route : shared) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             RouteJson.write(route, json);
             assertThat(RouteJson.read(json)).hasValue(route);
@@ -67,26 +67,27 @@ class CopyLabelsTest {
     }
 
     @Test
-    void thisNodeOnlyKeepsTheHostAtHome() {
+    void thisNodeOnlyKeepsTheHostLocalOnly() {
         Judged judged = judge("this-node-only");
 
-        assertThat(judged.offered()).extracting(one -> one.host().text()).containsExactly("b.example.org");
-        assertThat(judged.home())
+        assertThat(judged.shared()).extracting(one -> one.host().text()).containsExactly("b.example.org");
+        assertThat(judged.localOnly())
                 .hasSize(2)
-                .allMatch(home -> home.reason().contains("app@docker sets X-Outrider-Copies"));
+                .allMatch(localOnly -> localOnly.reason().contains("app@docker sets X-Outrider-Copies"));
     }
 
     @Test
-    void anUnknownWordKeepsTheHostAtHomeAndIsAnsweredWithTheKnownOnes() {
-        assertThat(judge("alone").home())
+    void anUnknownWordKeepsTheHostLocalOnlyAndIsAnsweredWithTheKnownOnes() {
+        assertThat(judge("alone").localOnly())
                 .hasSize(2)
-                .allMatch(home -> home.reason().endsWith("expected pool, one-at-a-time, single or this-node-only"));
+                .allMatch(localOnly ->
+                        localOnly.reason().endsWith("expected pool, one-at-a-time, single or this-node-only"));
     }
 
     @Test
-    void aRouterWhoseContainerIsDisabledKeepsItsHostAtHome() {
-        assertThat(judge("pool", "other@docker").home())
+    void aRouterWhoseContainerIsDisabledKeepsItsHostLocalOnly() {
+        assertThat(judge("pool", "other@docker").localOnly())
                 .singleElement()
-                .matches(home -> home.reason().contains("outrider.enable=false"));
+                .matches(localOnly -> localOnly.reason().contains("outrider.enable=false"));
     }
 }

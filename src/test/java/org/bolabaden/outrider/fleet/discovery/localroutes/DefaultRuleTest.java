@@ -51,7 +51,8 @@ class DefaultRuleTest {
 
                 CopyLabels labels = CopyLabels.of(read(traefik), rules);
 
-                assertThat(labels.said()).containsExactly(Map.entry("ledger.example.org", CopyPolicy.ONE_AT_A_TIME));
+                assertThat(labels.policies())
+                        .containsExactly(Map.entry("ledger.example.org", CopyPolicy.ONE_AT_A_TIME));
                 assertThat(labels.kept()).containsOnlyKeys("logs-my-stack.example.org");
             }
         }

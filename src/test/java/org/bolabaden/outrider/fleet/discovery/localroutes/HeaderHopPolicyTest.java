@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -65,19 +65,19 @@ class HeaderHopPolicyTest {
                 SERVICES,
                 MIDDLEWARES);
         DiscoveryRules rules = new DiscoveryRules(List.of(), harmless, DiscoveryRules.ALL.schedule(), Map.of());
-        return new RouterSharingRules(Offers.HERE, rules, Offers.NODES)
+        return new RouterSharingRules(TestRoutes.HERE, rules, TestRoutes.NODES)
                 .judge(
                         config,
                         NodePublicEntryPoints.find(
                                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints()),
-                        Offers.NOW);
+                        TestRoutes.NOW);
     }
 
     /** Of the route of the router {@code app}. */
     private HeaderHopRequirements needs(String... routers) {
-        return judge(routers).offered().stream()
+        return judge(routers).shared().stream()
                 .filter(route -> route.router().equals("app@docker"))
-                .map(Offers::needs)
+                .map(TestRoutes::needs)
                 .findFirst()
                 .orElseThrow();
     }
@@ -144,7 +144,7 @@ class HeaderHopPolicyTest {
     }
 
     @Test
-    void aListOnOneOfSeveralPassagesCannotBeAppliedByTheFirstNode() {
+    void aListOnOneOfSeveralChainsCannotBeAppliedByTheFirstNode() {
         assertThat(needs(router("app", HOST, "service: mixed")).ownerOnly()).isTrue();
         assertThat(needs(
                                 router("app", HOST, "middlewares: []"),
@@ -219,7 +219,7 @@ class HeaderHopPolicyTest {
 
     /** {@code /open/../admin} is below {@code /open} for one release of Traefik, and not for the next. */
     @Test
-    void aRouteForSomePathsHasTheNeedsOfALowerRouterThatNoGuardProtects() {
+    void aRouteForSomePathsHasTheNeedsOfALowerRouterThatNoAccessControlProtects() {
         String open = router("app", HOST + " && PathPrefix(`/open`)", "service: app");
 
         assertThat(needs(open, router("rest", HOST, "service: api@internal, middlewares: [nodes]"))
@@ -237,7 +237,7 @@ class HeaderHopPolicyTest {
 
         assertThat(needs(both).exactEntryPoint()).isFalse();
         assertThat(needs(both, inside).exactEntryPoint()).isTrue();
-        assertThat(judge(both, inside).offered()).extracting(NodeRoute::router).containsExactly("app@docker");
+        assertThat(judge(both, inside).shared()).extracting(NodeRoute::router).containsExactly("app@docker");
     }
 
     @Test
@@ -248,8 +248,8 @@ class HeaderHopPolicyTest {
 
         RouterSharingRules.Judged judged = judge(router("app", HOST, "service: app, middlewares: [sso]"), plain);
 
-        assertThat(judged.home()).isEmpty();
-        assertThat(judged.offered()
+        assertThat(judged.localOnly()).isEmpty();
+        assertThat(judged.shared()
                         .getFirst()
                         .variant(EntryPointScheme.HTTP)
                         .orElseThrow()

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -68,14 +68,15 @@ public final class JudgedTraefik {
 
     Judged judged() {
         TraefikConfig config = config();
-        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+        NodePublicEntryPoints entryPoints = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
-        return new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
+        return new RouterSharingRules(TestRoutes.HERE, DiscoveryRules.ALL, TestRoutes.NODES)
+                .judge(config, entryPoints, TestRoutes.NOW);
     }
 
     /** The shared route of the router {@code app}. */
     public NodeRoute app() {
-        return judged().offered().stream()
+        return judged().shared().stream()
                 .filter(route -> route.router().equals("app@docker"))
                 .findFirst()
                 .orElseThrow();

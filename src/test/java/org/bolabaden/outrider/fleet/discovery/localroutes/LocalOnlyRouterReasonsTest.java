@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 
 import java.util.List;
@@ -25,7 +25,7 @@ class LocalOnlyRouterReasonsTest {
             - {name: squeeze@docker, compress: {}}
             """;
 
-    private static Optional<String> whyAtHome(String routerKeys, TraefikConfig files) {
+    private static Optional<String> whyLocalOnly(String routerKeys, TraefikConfig files) {
         TraefikConfig config = Configs.api(
                         "[{name: websecure, address: ':443'}]",
                         "[{name: app@docker, rule: '" + WHOLE + "', entryPoints: [websecure], " + routerKeys + "}]",
@@ -36,33 +36,33 @@ class LocalOnlyRouterReasonsTest {
                 .ofRouter(config.http().routers().get("app@docker"));
     }
 
-    private static Optional<String> whyAtHome(String routerKeys) {
-        return whyAtHome(routerKeys, TraefikConfig.EMPTY);
+    private static Optional<String> whyLocalOnly(String routerKeys) {
+        return whyLocalOnly(routerKeys, TraefikConfig.EMPTY);
     }
 
     private static Optional<String> withOptions(String name, String definition) {
-        return whyAtHome(
+        return whyLocalOnly(
                 "service: app, tls: {options: " + name + "}",
                 Configs.file("tls: {options: {" + name.replace("@file", "") + ": " + definition + "}}"));
     }
 
     @Test
-    void aRouterThatTraefikHasDisabledStaysAtHome() {
-        assertThat(whyAtHome("service: app, status: enabled")).isEmpty();
-        assertThat(whyAtHome("service: app, status: disabled"))
+    void aRouterThatTraefikHasDisabledStaysLocalOnly() {
+        assertThat(whyLocalOnly("service: app, status: enabled")).isEmpty();
+        assertThat(whyLocalOnly("service: app, status: disabled"))
                 .hasValue("Traefik found an error in this router, and does not serve it");
     }
 
     @Test
     void aRouterThatOnlyRedirectsIsShared() {
-        assertThat(whyAtHome("service: noop@internal, middlewares: [moved@docker]"))
+        assertThat(whyLocalOnly("service: noop@internal, middlewares: [moved@docker]"))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"api@internal, moved@docker", "dashboard@internal, squeeze@docker", "noop@internal, squeeze@docker"})
-    void anyOtherRouterToTraefikItselfStaysAtHome(String service, String middleware) {
-        assertThat(whyAtHome("service: " + service + ", middlewares: [" + middleware + "]"))
+    void anyOtherRouterToTraefikItselfStaysLocalOnly(String service, String middleware) {
+        assertThat(whyLocalOnly("service: " + service + ", middlewares: [" + middleware + "]"))
                 .hasValue("it leads to Traefik's own service " + service);
     }
 
@@ -74,7 +74,7 @@ class LocalOnlyRouterReasonsTest {
         "default, RequireAndVerifyClientCert",
         "default, RequireAnyClientCert"
     })
-    void tlsOptionsThatAskForAClientCertificateKeepTheRouterAtHome(String name, String type) {
+    void tlsOptionsThatAskForAClientCertificateKeepTheRouterLocalOnly(String name, String type) {
         assertThat(withOptions(name, "{clientAuth: {clientAuthType: " + type + "}}"))
                 .hasValue(
                         "its TLS options " + name + " ask for a client certificate, which another node cannot pass on");
@@ -93,7 +93,7 @@ class LocalOnlyRouterReasonsTest {
     }
 
     @Test
-    void tlsOptionsWithAnUnknownKeyKeepTheRouterAtHome() {
+    void tlsOptionsWithAnUnknownKeyKeepTheRouterLocalOnly() {
         assertThat(withOptions("modern@file", "{minVersion: VersionTLS13, novelty: strict}")
                         .orElseThrow())
                 .startsWith("its TLS options modern@file have a key that Outrider does not know")
@@ -101,8 +101,8 @@ class LocalOnlyRouterReasonsTest {
     }
 
     @Test
-    void tlsOptionsThatNoFileShowsKeepTheRouterAtHome() {
-        assertThat(whyAtHome("service: app, tls: {options: mtls@file}").orElseThrow())
+    void tlsOptionsThatNoFileShowsKeepTheRouterLocalOnly() {
+        assertThat(whyLocalOnly("service: app, tls: {options: mtls@file}").orElseThrow())
                 .startsWith("its TLS options mtls@file are not defined in");
     }
 

@@ -26,14 +26,14 @@ class RouterHopConditionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ADMIN, "PathPrefix(`/admin`)"})
-    void aGuardedRouterOfEqualPriorityCountsSinceTraefikChoosesByChance(String rule) {
+    void aProtectedRouterOfEqualPriorityCountsSinceTraefikChoosesByChance(String rule) {
         traefik.secure("app", HOST, "service: app, priority: 50").secure("admin", rule, BANNING + "priority: 50");
 
         assertThat(variant().requirements().ownerOnly()).isTrue();
     }
 
     @Test
-    void anUnsharedGuardedRouterAboveTheRouteCountsThoughAnotherRouterRanksAboveBoth() {
+    void anUnsharedProtectedRouterAboveTheRouteCountsThoughAnotherRouterRanksAboveBoth() {
         traefik.secure("app", ADMIN, "service: app, priority: 50")
                 .secure("guard", "PathPrefix(`/admin`)", BANNING + "priority: 70")
                 .secure("maintenance", HOST, "service: app, priority: 90");
@@ -42,21 +42,21 @@ class RouterHopConditionsTest {
     }
 
     @Test
-    void aGuardedPatternForOtherHostsDoesNotCount() {
+    void aProtectedPatternForOtherHostsDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("other", "Host(`*.example.net`)", BANNING + "priority: 99");
 
         assertThat(variant().requirements()).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
-    void aGuardedRouterThatTraefikDoesNotServeDoesNotCount() {
+    void aProtectedRouterThatTraefikDoesNotServeDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("admin", ADMIN, BANNING + "status: disabled");
 
         assertThat(variant().requirements()).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
-    void theHighestPriorityOfAVariantIsThatOfTheGuardedRouterAndNotOfAnOpenOne() {
+    void theHighestPriorityOfAVariantIsThatOfTheProtectedRouterAndNotOfAnOpenOne() {
         traefik.secure("app", HOST, "service: app, priority: 50")
                 .secure("admin", ADMIN, BANNING + "priority: 70")
                 .secure("open", HOST + " && Path(`/open`)", "service: app, priority: 90");
@@ -91,7 +91,7 @@ class RouterHopConditionsTest {
                 .router("plain", "PathPrefix(`/`)", "service: app, priority: 2, entryPoints: [web]")
                 .router("inside", "PathPrefix(`/`)", "service: app, tls: {}, entryPoints: [other]");
 
-        assertThat(traefik.judged().wide())
+        assertThat(traefik.judged().wildcards())
                 .extracting(WildcardRouter::router, WildcardRouter::priority, WildcardRouter::scheme)
                 .containsExactly(
                         tuple("rest@docker", 1, EntryPointScheme.HTTPS),

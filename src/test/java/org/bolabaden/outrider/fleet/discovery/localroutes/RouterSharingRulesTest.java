@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,8 +23,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -49,7 +49,7 @@ class RouterSharingRulesTest {
     private static final RouterSharingRules RULES = new RouterSharingRules(
             new NodeName("node1"),
             new DiscoveryRules(List.of("!own.example.org"), DiscoveryRules.ALL.schedule()),
-            Offers.NODES);
+            TestRoutes.NODES);
 
     /** The keys of a router as the API lists it, without its name. */
     private static String router(String rule, String entryPoint, String... middlewares) {
@@ -78,19 +78,19 @@ class RouterSharingRulesTest {
                 "[{name: app@docker, %s}]".formatted(router("Host(`**.example.org`)", "websecure")),
                 SERVICES,
                 MIDDLEWARES);
-        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+        NodePublicEntryPoints entryPoints = NodePublicEntryPoints.find(
                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints());
 
-        Judged judged = RULES.judge(traefik, TraefikVersion.parse(version), edge, NOW);
+        Judged judged = RULES.judge(traefik, TraefikVersion.parse(version), entryPoints, NOW);
 
-        assertThat(judged.home()).singleElement().asString().contains(why, "*.example.org");
+        assertThat(judged.localOnly()).singleElement().asString().contains(why, "*.example.org");
         assertThat(traefik.http().routers().get("app@docker").priority()).isLessThan("Host(`*.example.org`)".length());
     }
 
     @Test
-    void aRouterForAHostIsOfferedWithWhatTheOthersNeedToKnow() {
+    void aRouterForAHostIsSharedWithWhatTheOthersNeedToKnow() {
         NodeRoute route = judge(router("Host(`shop.example.org`) && PathPrefix(`/api`)", "websecure", "login@docker"))
-                .offered()
+                .shared()
                 .getFirst();
 
         assertThat(route.host().text()).isEqualTo("shop.example.org");
@@ -107,25 +107,25 @@ class RouterSharingRulesTest {
         "bouncer@docker login@docker, LOGIN",
         "squeeze@docker, NONE"
     })
-    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, AuthMiddlewarePresence guard) {
+    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, AuthMiddlewarePresence accessControl) {
         NodeRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
-                .offered()
+                .shared()
                 .getFirst();
-        ObjectNode told = JsonNodeFactory.instance.objectNode();
+        ObjectNode reported = JsonNodeFactory.instance.objectNode();
 
-        RouteJson.write(route, told);
+        RouteJson.write(route, reported);
 
-        assertThat(RouteJson.read(told).map(NodeRoute::guard)).contains(guard);
-        assertThat(told.path("login").asBoolean())
+        assertThat(RouteJson.read(reported).map(NodeRoute::auth)).contains(accessControl);
+        assertThat(reported.path("login").asBoolean())
                 .as("for earlier releases")
-                .isEqualTo(guard != AuthMiddlewarePresence.NONE);
+                .isEqualTo(accessControl != AuthMiddlewarePresence.NONE);
     }
 
     @Test
     void oneForHttpsAndOneForHttpAreOneRoute() {
         String rule = "Host(`shop.example.org`)";
 
-        assertThat(judge(router(rule, "web"), router(rule, "websecure")).offered())
+        assertThat(judge(router(rule, "web"), router(rule, "websecure")).shared())
                 .singleElement()
                 .matches(route -> route.variants().size() == 2);
     }
@@ -133,7 +133,7 @@ class RouterSharingRulesTest {
     @Test
     void ofSeveralHostsEachIsARouteOfItsOwn() {
         assertThat(judge(router("Host(`a.example.org`) || Host(`b.example.org`)", "websecure"))
-                        .offered())
+                        .shared())
                 .extracting(one -> one.host().text())
                 .containsExactly("a.example.org", "b.example.org");
     }
@@ -149,13 +149,14 @@ class RouterSharingRulesTest {
                 "Host(`a.example.org`)                      | intern    |               | other nodes do not forward requests",
                 "Host(`a.example.org`                       | websecure |               | cannot be read"
             })
-    void whatOthersCannotServeStaysAtHomeWithTheReason(String rule, String entryPoint, String passes, String reason) {
+    void whatOthersCannotServeStaysLocalOnlyWithTheReason(
+            String rule, String entryPoint, String passes, String reason) {
         Judged judged = judge(passes == null ? router(rule, entryPoint) : router(rule, entryPoint, passes));
 
-        assertThat(judged.offered()).isEmpty();
-        assertThat(judged.home())
+        assertThat(judged.shared()).isEmpty();
+        assertThat(judged.localOnly())
                 .singleElement()
-                .satisfies(home -> assertThat(home.reason()).contains(reason));
+                .satisfies(localOnly -> assertThat(localOnly.reason()).contains(reason));
     }
 
     @ParameterizedTest
@@ -168,16 +169,16 @@ class RouterSharingRulesTest {
                 "Host(`a.example.org`) && PathRegexp(`^/(x|y)`)                     ; Host(`a.example.org`) && PathRegexp(`^/(x|y)`)",
                 "Host(`a.example.org`) && !(Host(`b`) || Path(`/x`))                ; Host(`a.example.org`) && !Path(`/x`)"
             })
-    void aRuleIsOfferedForItsHostAloneHoweverItIsWritten(String written, String offered) {
-        assertThat(judge(router(written, "websecure")).offered())
+    void aRuleIsSharedForItsHostAloneHoweverItIsWritten(String written, String shared) {
+        assertThat(judge(router(written, "websecure")).shared())
                 .extracting(NodeRoute::rule)
-                .containsExactly(offered);
+                .containsExactly(shared);
     }
 
     @Test
     void aListOfAddressesThatHasTheNodesGoesWithTheRoute() {
         assertThat(judge(router("Host(`a.example.org`)", "websecure", "nodes@docker"))
-                        .offered())
+                        .shared())
                 .singleElement()
                 .satisfies(route -> assertThat(route.allowed()).containsExactly("10.8.0.0/24"));
     }
@@ -188,7 +189,7 @@ class RouterSharingRulesTest {
                 judge(router("Host(`own.example.org`)", "websecure"), router("Host(`b.example.org`)", "intern"));
 
         assertThat(judged.kept()).containsExactlyInAnyOrder("own.example.org app@docker", "b.example.org appx1@docker");
-        assertThat(judged.home())
+        assertThat(judged.localOnly())
                 .flatExtracting(LocalOnlyRouter::forPeers)
                 .extracting(one -> one.host().text())
                 .containsExactly("own.example.org");
@@ -206,7 +207,7 @@ class RouterSharingRulesTest {
             })
     void aPatternOfPathsIsAskedAtAPathThatItTakes(String pattern, String path) {
         assertThat(judge(router("Host(`a.example.org`) && PathRegexp(`" + pattern + "`)", "websecure"))
-                        .offered())
+                        .shared())
                 .extracting(NodeRoute::path)
                 .containsExactly(Optional.of(path));
     }
@@ -216,7 +217,7 @@ class RouterSharingRulesTest {
         String rule = "Host(`a.example.org`)";
 
         assertThat(judge(router(rule, "web", "nodes@docker"), router(rule, "websecure"))
-                        .offered())
+                        .shared())
                 .singleElement()
                 .satisfies(route -> assertThat(route.allowed()).containsExactly("10.8.0.0/24"));
     }
@@ -228,7 +229,7 @@ class RouterSharingRulesTest {
 
         Judged judged = judge(strict, router("Host(`a.example.org`)", "websecure"));
 
-        assertThat(judged.offered()).isEmpty();
+        assertThat(judged.shared()).isEmpty();
         assertThat(judged.closed()).containsExactly("a.example.org");
     }
 
@@ -248,17 +249,17 @@ class RouterSharingRulesTest {
     }
 
     @Property(tries = 2_000)
-    void whatIsOfferedIsForItsHostAloneAndNothingIsLostUnsaid(@ForAll long seed) {
+    void whatIsSharedIsForItsHostAloneAndNothingIsLostUnsaid(@ForAll long seed) {
         Judged judged = judge(router(rule(new Random(seed), 0), "websecure"));
 
-        assertThat(judged.offered().size() + judged.home().size()).isPositive();
-        judged.offered().forEach(route -> {
+        assertThat(judged.shared().size() + judged.localOnly().size()).isPositive();
+        judged.shared().forEach(route -> {
             Rule reach = Rule.asWritten(route.rule());
             assertThat(reach.hosts()).isEqualTo(Set.of(route.host().text()));
             assertThat(reach.takesUnnamedHosts()).isFalse();
             route.path()
                     .ifPresent(path ->
-                            assertThat(reach.answer(route.host().text(), path)).isNotEqualTo(Rule.Answer.NO));
+                            assertThat(reach.match(route.host().text(), path)).isNotEqualTo(Rule.Match.NO));
         });
     }
 
@@ -267,8 +268,8 @@ class RouterSharingRulesTest {
         Judged judged = judge(
                 router("Host(`shop.example.org`) || Host(`shop.node1.example.org`) || Host(`shop`)", "websecure"));
 
-        assertThat(judged.offered()).extracting(NodeRoute::rule).containsExactly("Host(`shop.example.org`)");
-        assertThat(judged.home())
+        assertThat(judged.shared()).extracting(NodeRoute::rule).containsExactly("Host(`shop.example.org`)");
+        assertThat(judged.localOnly())
                 .flatExtracting(LocalOnlyRouter::hosts)
                 .containsExactlyInAnyOrder("shop.node1.example.org", "shop");
     }

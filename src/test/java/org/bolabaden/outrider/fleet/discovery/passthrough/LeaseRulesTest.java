@@ -2,11 +2,11 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SECOND;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.THIRD;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SECOND;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.THIRD;
 
 import java.time.Instant;
 import java.util.List;
@@ -64,10 +64,10 @@ class LeaseRulesTest {
     }
 
     @Test
-    void aLeaseThatIsStillWantedChangesNothing() {
+    void aLeaseThatIsStillDesiredChangesNothing() {
         PassthroughLeases asked = PassthroughLeases.NONE.next(passing(Map.of()), NOW);
 
-        assertThat(asked.asked()).containsExactly(new PassthroughLease(STORE, FIRST, 1_000, 0));
+        assertThat(asked.requested()).containsExactly(new PassthroughLease(STORE, FIRST, 1_000, 0));
         assertThat(asked.next(passing(Map.of()), NOW.plusSeconds(60))).isEqualTo(asked);
     }
 
@@ -85,7 +85,7 @@ class LeaseRulesTest {
                 asked.next(serving(heard, asked.retired()), NOW).next(serving(heard, asked.retired()), NOW);
         PassthroughLeases dropped = waiting.next(serving(heard, waiting.retired()), NOW);
 
-        assertThat(waiting.ending()).isEqualTo(asked.asked());
+        assertThat(waiting.ending()).isEqualTo(asked.requested());
         assertThat(waiting.granted()).isEmpty();
         assertThat(dropped.ending()).isEmpty();
         assertThat(dropped.granted()).containsExactly(new PassthroughLease(STORE, SECOND, 8, 0));
@@ -120,7 +120,7 @@ class LeaseRulesTest {
         PassthroughLeases next =
                 granting(new PassthroughLease(STORE, SECOND, 8, 0)).next(passing(Map.of(SECOND, asking(8, 0))), NOW);
 
-        assertThat(next.asked())
+        assertThat(next.requested())
                 .extracting(PassthroughLease::node, PassthroughLease::depth)
                 .containsExactly(tuple(FIRST, 1));
         assertThat(next.blocking(STORE)).isEmpty();
@@ -132,7 +132,7 @@ class LeaseRulesTest {
                         new PassthroughLease(STORE, SECOND, 8, 0), new PassthroughLease(STORE, THIRD, 9, 1))
                 .next(passing(Map.of(SECOND, asking(8, 0), THIRD, asking(9, 1))), NOW);
 
-        assertThat(next.asked()).isEmpty();
+        assertThat(next.requested()).isEmpty();
         assertThat(next.blocking(STORE)).containsExactly(THIRD);
         assertThat(next.blocking(MAIL)).isEmpty();
     }
@@ -142,7 +142,7 @@ class LeaseRulesTest {
         PassthroughLeases next =
                 granting(new PassthroughLease(STORE, THIRD, 9, 1)).next(passing(Map.of(THIRD, asking(9, 0))), NOW);
 
-        assertThat(next.asked()).extracting(PassthroughLease::node).containsExactly(FIRST);
+        assertThat(next.requested()).extracting(PassthroughLease::node).containsExactly(FIRST);
     }
 
     @Test
@@ -150,10 +150,10 @@ class LeaseRulesTest {
         PassthroughLeases owner = granting(new PassthroughLease(STORE, SELF, 8, 0));
 
         PassthroughLeases reborn = PassthroughLeases.NONE.next(withoutNames(Map.of(FIRST, owner)), NOW);
-        PassthroughLeases told =
+        PassthroughLeases reported =
                 owner.next(new PassthroughLeases.Input(FIRST, Map.of(), Set.of(STORE), Map.of(SELF, reborn), 0), NOW);
 
-        assertThat(told.granted()).isEmpty();
+        assertThat(reported.granted()).isEmpty();
     }
 
     @Test

@@ -22,7 +22,7 @@ final class LeasingNode {
     record Report(boolean claims, PassthroughLeases leases) {}
 
     /** A router file: the nodes that it may lead to, and its mark. */
-    record Routers(Set<NodeName> to, long mark) {
+    record Routers(Set<NodeName> to, long version) {
         static final Routers NONE = new Routers(Set.of(), -1);
     }
 
@@ -35,7 +35,7 @@ final class LeasingNode {
     private final Map<NodeName, Report> heard = new TreeMap<>();
     private final Deque<Routers> unloaded = new ArrayDeque<>();
     private PassthroughLeases leases = PassthroughLeases.NONE;
-    private long seenMark = -1;
+    private long loadedVersion = -1;
     private boolean purging;
 
     LeasingNode(String name, boolean waitsForLeases) {
@@ -52,7 +52,8 @@ final class LeasingNode {
         if (!purging) {
             Set<PassthroughName> claimed = container ? Set.of(NAME) : Set.of();
             leases = leases.next(
-                    new PassthroughLeases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
+                    new PassthroughLeases.Input(name, Map.of(NAME, desired()), claimed, heardLeases(), loadedVersion),
+                    now);
             reports.add(new Report(container, leases));
         }
     }
@@ -61,7 +62,7 @@ final class LeasingNode {
         if (!purging) {
             Set<NodeName> to = waitsForLeases
                     ? leases.usable(name, heardLeases()).getOrDefault(NAME, Set.of())
-                    : Set.copyOf(wanted());
+                    : Set.copyOf(desired());
             unloaded.add(new Routers(to, leases.retired()));
         }
     }
@@ -77,19 +78,19 @@ final class LeasingNode {
     }
 
     void askTraefik() {
-        seenMark = loaded.mark();
+        loadedVersion = loaded.version();
         purging &= !loaded.equals(Routers.NONE) || !unloaded.isEmpty();
     }
 
     void loseState() {
         leases = PassthroughLeases.NONE;
         heard.replaceAll((_, _) -> new Report(false, PassthroughLeases.NONE));
-        seenMark = -1;
+        loadedVersion = -1;
         unloaded.add(Routers.NONE);
         purging = true;
     }
 
-    private List<NodeName> wanted() {
+    private List<NodeName> desired() {
         return heard.keySet().stream()
                 .filter(other -> !container && heard.get(other).claims())
                 .toList();

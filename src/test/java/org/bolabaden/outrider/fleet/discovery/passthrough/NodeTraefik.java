@@ -46,7 +46,7 @@ final class NodeTraefik {
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
     private record Policy(boolean writesRouters) implements PassthroughSharingPolicy {
         @Override
-        public CopyPolicy copies(String host) {
+        public CopyPolicy copyPolicy(String host) {
             return CopyPolicy.UNSAID;
         }
 

@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.edgeOf;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
 
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ class OneAtATimeRelayRoutingTest {
     private static final PassthroughRoute COPY = new PassthroughRoute(
             STORE,
             PassthroughRoute.Kind.TCP,
-            PassthroughRoute.Standing.SERVING,
+            PassthroughRoute.State.SERVING,
             "store@docker",
             "",
             10,
@@ -42,12 +42,12 @@ class OneAtATimeRelayRoutingTest {
     private static HolderOutcome held(ClaimedPlace place, CopyPolicy copyPolicy, NodeName inTurn) {
         return new HolderOutcome(Map.of(
                 place,
-                new HolderOutcome.Holding(
+                new HolderOutcome.Decision(
                         copyPolicy, "", Map.of(), Optional.of(ServiceTurn.of(inTurn)), List.of(FIRST, SELF))));
     }
 
     private static HolderOutcome turnAt(NodeName node) {
-        return held(ClaimedPlace.passed(HOST, STORE.port()), CopyPolicy.ONE_AT_A_TIME, node);
+        return held(ClaimedPlace.passthrough(HOST, STORE.port()), CopyPolicy.ONE_AT_A_TIME, node);
     }
 
     private static OneAtATimeRelays relays(HolderOutcome holders, boolean reached) {
@@ -59,13 +59,13 @@ class OneAtATimeRelayRoutingTest {
         return OneAtATimeRelays.of(holders, SELF, nodes, 9181, reached);
     }
 
-    private static VisitedNode node(NodeTraefik traefik, NodeName inTurn) {
-        return new VisitedNode(traefik).hears(FIRST, COPY).has(turnAt(inTurn), RELAYS, RELAYS.binds());
+    private static ClientSideNode node(NodeTraefik traefik, NodeName inTurn) {
+        return new ClientSideNode(traefik).hears(FIRST, COPY).has(turnAt(inTurn), RELAYS, RELAYS.binds());
     }
 
     @Test
     void aNameGoesThroughItsRelayOnlyWhileHaproxyListensAndTraefikReachesIt() {
-        VisitedNode node = node(traefik(), FIRST);
+        ClientSideNode node = node(traefik(), FIRST);
         assertThat(node.router().owner()).get().isIn(RELAYS.binds());
         assertThat(node.outcome().lasting()).isEmpty();
 
@@ -79,7 +79,7 @@ class OneAtATimeRelayRoutingTest {
 
     @Test
     void theOwnCopyIsRelayedOnlyIfTraefikBelievesTheNewAddress() {
-        VisitedNode node = node(traefik().tcp("store", "priority: 10"), SELF);
+        ClientSideNode node = node(traefik().tcp("store", "priority: 10"), SELF);
         assertThat(node.outcome().routers().tcp())
                 .filteredOn(router -> router.priority() > 10)
                 .singleElement()
@@ -99,7 +99,7 @@ class OneAtATimeRelayRoutingTest {
                 "rule: 'HostSNIRegexp(`.+`) && ClientIP(`10.0.0.0/8`)'"
             })
     void aRouterThatUsesTheClientsAddressKeepsIt(String keys) {
-        VisitedNode node = node(traefik().tcp("store", "priority: 10").tcp("picky", "priority: 20, " + keys), SELF);
+        ClientSideNode node = node(traefik().tcp("store", "priority: 10").tcp("picky", "priority: 20, " + keys), SELF);
 
         assertThat(node.router().owner()).isEmpty();
         assertThat(node.outcome().lasting().get(STORE)).contains("picky@docker may need the client's address");
@@ -108,16 +108,16 @@ class OneAtATimeRelayRoutingTest {
     @Test
     void noSessionsEndForATurnThatThisNodeDoesNotFollow() {
         assertThat(node(traefik(), FIRST).plan().turn(STORE)).contains(ServiceTurn.of(FIRST));
-        assertThat(node(traefik(), VisitedNode.SECOND).plan().turn(STORE)).isEmpty();
+        assertThat(node(traefik(), ClientSideNode.SECOND).plan().turn(STORE)).isEmpty();
     }
 
     @Test
     void poolsSingleCopiesAndMalformedPlacesGetNoRelay() {
         assertThat(List.of(
-                        held(ClaimedPlace.passed(HOST, 443), CopyPolicy.POOL, FIRST),
-                        held(ClaimedPlace.passed(HOST, 443), CopyPolicy.SINGLE, FIRST),
-                        held(ClaimedPlace.passed(HOST, 70_000), CopyPolicy.ONE_AT_A_TIME, FIRST),
-                        held(ClaimedPlace.passed("two words.example.org", 443), CopyPolicy.ONE_AT_A_TIME, FIRST)))
+                        held(ClaimedPlace.passthrough(HOST, 443), CopyPolicy.POOL, FIRST),
+                        held(ClaimedPlace.passthrough(HOST, 443), CopyPolicy.SINGLE, FIRST),
+                        held(ClaimedPlace.passthrough(HOST, 70_000), CopyPolicy.ONE_AT_A_TIME, FIRST),
+                        held(ClaimedPlace.passthrough("two words.example.org", 443), CopyPolicy.ONE_AT_A_TIME, FIRST)))
                 .allSatisfy(holders -> assertThat(relays(holders, true).all()).isEmpty());
     }
 }

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.config.registry.routes.CopyPolicy.ONE_AT_A_TIME;
 import static org.bolabaden.outrider.config.registry.routes.CopyPolicy.SINGLE;
 import static org.bolabaden.outrider.config.registry.routes.CopyPolicy.UNSAID;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SECOND;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.certificateClaim;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.edgeOf;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.tcpClaim;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.CERTIFICATE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SECOND;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.certificateClaim;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
 import static org.bolabaden.outrider.health.verdicts.BackendVerdict.Status.DOWN;
 import static org.bolabaden.outrider.health.verdicts.BackendVerdict.Status.UNVERIFIED;
 import static org.bolabaden.outrider.health.verdicts.BackendVerdict.Status.UP;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies.Copy;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.State;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.junit.jupiter.api.Test;
@@ -36,43 +36,33 @@ import org.junit.jupiter.api.Test;
 class PassthroughCopiesTest {
     private static final String REFUSING = "its container does not accept connections";
 
-    private static VisitedNode withoutACopy() {
-        return new VisitedNode(traefik());
+    private static ClientSideNode withoutACopy() {
+        return new ClientSideNode(traefik());
     }
 
-    private static VisitedNode withACopy() {
-        return new VisitedNode(traefik().tcp("store", "priority: 10"));
+    private static ClientSideNode withACopy() {
+        return new ClientSideNode(traefik().tcp("store", "priority: 10"));
     }
 
     private static PassthroughRoute claim(Kind kind, String router, int priority, CopyPolicy copyPolicy) {
         return new PassthroughRoute(
-                STORE,
-                kind,
-                Standing.SERVING,
-                router,
-                "",
-                priority,
-                "https",
-                false,
-                Instant.EPOCH,
-                List.of(),
-                copyPolicy);
+                STORE, kind, State.SERVING, router, "", priority, "https", false, Instant.EPOCH, List.of(), copyPolicy);
     }
 
     private static PassthroughRoute copy(CopyPolicy copyPolicy) {
         return claim(Kind.TCP, "store@docker", 10, copyPolicy);
     }
 
-    private static VisitedNode electing(VisitedNode node, CopyPolicy copyPolicy, ServiceTurn active) {
-        HolderOutcome.Holding holding =
-                new HolderOutcome.Holding(copyPolicy, "", Map.of(), Optional.of(active), List.of(FIRST, SECOND, SELF));
+    private static ClientSideNode electing(ClientSideNode node, CopyPolicy copyPolicy, ServiceTurn active) {
+        HolderOutcome.Decision decision =
+                new HolderOutcome.Decision(copyPolicy, "", Map.of(), Optional.of(active), List.of(FIRST, SECOND, SELF));
         return node.has(
-                new HolderOutcome(Map.of(ClaimedPlace.passed(HOST, STORE.port()), holding)),
+                new HolderOutcome(Map.of(ClaimedPlace.passthrough(HOST, STORE.port()), decision)),
                 OneAtATimeRelays.NONE,
                 Set.of());
     }
 
-    private static PassthroughCopies replicas(VisitedNode node) {
+    private static PassthroughCopies replicas(ClientSideNode node) {
         List<PassthroughCopies> all = node.outcome().copies();
         assertThat(all).hasSize(1);
         return all.getFirst();
@@ -80,7 +70,7 @@ class PassthroughCopiesTest {
 
     @Test
     void onlyTheCopyThatGetsTheConnectionsIsInUse() {
-        VisitedNode node = withoutACopy().hears(FIRST, copy(UNSAID)).hears(SECOND, copy(UNSAID));
+        ClientSideNode node = withoutACopy().hears(FIRST, copy(UNSAID)).hears(SECOND, copy(UNSAID));
 
         assertThat(replicas(node).all())
                 .containsExactly(
@@ -90,10 +80,10 @@ class PassthroughCopiesTest {
 
     @Test
     void aCopyIsDownIfItsContainerOrItsTraefikIs() {
-        VisitedNode node = withACopy()
-                .hears(FIRST, tcpClaim(Standing.DOWN))
+        ClientSideNode node = withACopy()
+                .hears(FIRST, tcpClaim(State.DOWN))
                 .hears(SECOND, copy(UNSAID))
-                .getsNoAnswerFrom(SECOND);
+                .getsNoResponseFrom(SECOND);
 
         assertThat(replicas(node).all())
                 .containsExactly(
@@ -104,7 +94,7 @@ class PassthroughCopiesTest {
 
     @Test
     void aCopyServesForTheStoppedLocalCopy() {
-        VisitedNode node = new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, copy(UNSAID));
+        ClientSideNode node = new ClientSideNode(traefik().tcp("store", "service: stopped")).hears(FIRST, copy(UNSAID));
 
         assertThat(replicas(node).all().getFirst()).isEqualTo(new Copy(SELF, DOWN, false, false, false, REFUSING));
         assertThat(replicas(node).all())
@@ -115,7 +105,7 @@ class PassthroughCopiesTest {
 
     @Test
     void aDrainedCopyLosesTheConnectionsAndIsNotDown() {
-        VisitedNode node = withoutACopy()
+        ClientSideNode node = withoutACopy()
                 .hears(FIRST, copy(UNSAID))
                 .hears(SECOND, copy(UNSAID))
                 .drains(FIRST);
@@ -127,7 +117,7 @@ class PassthroughCopiesTest {
 
     @Test
     void aCopyWhoseNodeHasNotAgreedIsUnverified() {
-        VisitedNode node = withoutACopy().hears(FIRST, copy(UNSAID)).lacksLeaseOf(FIRST);
+        ClientSideNode node = withoutACopy().hears(FIRST, copy(UNSAID)).lacksLeaseOf(FIRST);
 
         assertThat(replicas(node).all()).singleElement().satisfies(copy -> {
             assertThat(copy.status()).isEqualTo(UNVERIFIED);
@@ -136,18 +126,19 @@ class PassthroughCopiesTest {
     }
 
     @Test
-    void aCopyThatStaysAtHomeIsNotListed() {
-        VisitedNode atHome = new VisitedNode(traefik().tcp("store", "onlyFrom: office")).hears(FIRST, copy(UNSAID));
+    void aCopyThatStaysLocalOnlyIsNotListed() {
+        ClientSideNode localOnly =
+                new ClientSideNode(traefik().tcp("store", "onlyFrom: office")).hears(FIRST, copy(UNSAID));
 
-        assertThat(atHome.outcome().copies()).isEmpty();
-        assertThat(replicas(withACopy().hears(FIRST, tcpClaim(Standing.KEPT))).all())
+        assertThat(localOnly.outcome().copies()).isEmpty();
+        assertThat(replicas(withACopy().hears(FIRST, tcpClaim(State.KEPT))).all())
                 .map(Copy::node)
                 .containsExactly(SELF);
     }
 
     @Test
     void theElectedCopyGetsTheConnectionsAlthoughAnotherComesFirst() {
-        VisitedNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME)).hears(SECOND, copy(ONE_AT_A_TIME));
+        ClientSideNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME)).hears(SECOND, copy(ONE_AT_A_TIME));
 
         electing(node, ONE_AT_A_TIME, ServiceTurn.of(SECOND));
         assertThat(node.router().owner()).contains(edgeOf(SECOND));
@@ -158,7 +149,7 @@ class PassthroughCopiesTest {
 
     @Test
     void theLocalStandbyStaysClosedWhileTheElectedCopyIsOutOfReach() {
-        VisitedNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME)).lacksLeaseOf(FIRST);
+        ClientSideNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME)).lacksLeaseOf(FIRST);
 
         electing(node, ONE_AT_A_TIME, ServiceTurn.of(FIRST));
 
@@ -171,15 +162,15 @@ class PassthroughCopiesTest {
 
     @Test
     void noCopyStandsInForASingleOneThatHasNoRouter() {
-        VisitedNode node = electing(withACopy().hears(FIRST, copy(SINGLE)), SINGLE, ServiceTurn.of(SECOND));
+        ClientSideNode node = electing(withACopy().hears(FIRST, copy(SINGLE)), SINGLE, ServiceTurn.of(SECOND));
 
         assertThat(node.shown().servedBy()).isEmpty();
         assertThat(node.shown().reason()).isEqualTo("the active copy on node2 is not serving this host name now");
     }
 
     @Test
-    void withoutAnElectedCopyTheNameIsClosedWithTheElectionsReason() {
-        VisitedNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME));
+    void withoutACopyInTurnTheNameIsClosedWithTheTurnsReason() {
+        ClientSideNode node = withACopy().hears(FIRST, copy(ONE_AT_A_TIME));
 
         electing(node, ONE_AT_A_TIME, ServiceTurn.none("no quorum"));
 
@@ -188,20 +179,20 @@ class PassthroughCopiesTest {
     }
 
     @Test
-    void beforeAnElectionTheLocalCopyYieldsToAnEarlierOneThatItCanReach() {
-        VisitedNode node = withACopy().hears(FIRST, claim(Kind.TCP, "store@docker", 20, ONE_AT_A_TIME));
+    void beforeAnyTurnTheLocalCopyYieldsToAnEarlierOneThatItCanReach() {
+        ClientSideNode node = withACopy().hears(FIRST, claim(Kind.TCP, "store@docker", 20, ONE_AT_A_TIME));
         assertThat(node.shown().servedBy()).contains(FIRST);
 
         node.lacksLeaseOf(FIRST);
         assertThat(node.shown().servedBy()).contains(SELF);
         assertThat(replicas(node).outOfTurn()).get().asString().contains("has not agreed");
 
-        assertThat(replicas(node.getsNoAnswerFrom(FIRST)).outOfTurn()).isEmpty();
+        assertThat(replicas(node.getsNoResponseFrom(FIRST)).outOfTurn()).isEmpty();
     }
 
     @Test
     void aLocalCopyWithClientCertificatesServesOutOfTurnAndSaysSo() {
-        VisitedNode node = new VisitedNode(traefik().https("store", CERTIFICATE + ", priority: 10"))
+        ClientSideNode node = new ClientSideNode(traefik().https("store", CERTIFICATE + ", priority: 10"))
                 .hears(FIRST, claim(Kind.CLIENT_CERTIFICATE, "store@docker", 20, ONE_AT_A_TIME));
 
         assertThat(node.shown().servedBy()).contains(SELF);
@@ -210,9 +201,8 @@ class PassthroughCopiesTest {
 
     @Test
     void nodesWithDifferentPathsOfAHostWithClientCertificatesAreNamed() {
-        VisitedNode node = withoutACopy().hears(FIRST, certificateClaim(Standing.SERVING));
-        assertThat(replicas(node.hears(SECOND, certificateClaim(Standing.SERVING)))
-                        .split())
+        ClientSideNode node = withoutACopy().hears(FIRST, certificateClaim(State.SERVING));
+        assertThat(replicas(node.hears(SECOND, certificateClaim(State.SERVING))).split())
                 .isEmpty();
 
         node.hears(SECOND, claim(Kind.CLIENT_CERTIFICATE, "api@docker", 40, UNSAID));

@@ -1,21 +1,21 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SECOND;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.THIRD;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.certificateClaim;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.edgeOf;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.tcpClaim;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.CERTIFICATE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.WEBSECURE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SECOND;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.THIRD;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.certificateClaim;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
 
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.State;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,25 +23,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which node gets the connections for a name that several nodes have. */
 class PassthroughDecisionTest {
-    private static VisitedNode betweenCopies() {
-        return new VisitedNode(traefik())
-                .hears(FIRST, tcpClaim(STORE, Standing.SERVING, 20))
-                .hears(SECOND, tcpClaim(STORE, Standing.SERVING, 10));
+    private static ClientSideNode betweenCopies() {
+        return new ClientSideNode(traefik())
+                .hears(FIRST, tcpClaim(STORE, State.SERVING, 20))
+                .hears(SECOND, tcpClaim(STORE, State.SERVING, 10));
     }
 
-    private static void assertPassesTo(VisitedNode node, NodeName owner) {
+    private static void assertPassesTo(ClientSideNode node, NodeName owner) {
         assertThat(node.router().owner()).hasValue(edgeOf(owner));
         assertThat(node.shown().servedBy()).hasValue(owner);
         assertThat(node.shown().reason()).isEmpty();
     }
 
-    private static void assertServesItself(VisitedNode node) {
+    private static void assertServesItself(ClientSideNode node) {
         assertThat(node.plan().input(0).desired().get(STORE)).isEmpty();
         assertThat(node.router().owner()).isEmpty();
         assertThat(node.shown().servedBy()).hasValue(SELF);
     }
 
-    private static void assertHasNoRouter(VisitedNode node, String reason) {
+    private static void assertHasNoRouter(ClientSideNode node, String reason) {
         assertThat(node.outcome().routers().tcp()).isEmpty();
         assertThat(node.shown().servedBy()).isEmpty();
         assertThat(node.shown().reason()).contains(reason);
@@ -54,22 +54,22 @@ class PassthroughDecisionTest {
 
     @Test
     void theConnectionsMoveToTheCopyWhenTheOwnersContainerIsDown() {
-        assertPassesTo(betweenCopies().hears(FIRST, tcpClaim(STORE, Standing.DOWN, 20)), SECOND);
+        assertPassesTo(betweenCopies().hears(FIRST, tcpClaim(STORE, State.DOWN, 20)), SECOND);
     }
 
     @Test
     void theConnectionsMoveToTheCopyWhenTheOwnersTraefikStopsAnswering() {
-        assertPassesTo(betweenCopies().getsNoAnswerFrom(FIRST), SECOND);
+        assertPassesTo(betweenCopies().getsNoResponseFrom(FIRST), SECOND);
     }
 
     @Test
     void theFirstOwnerIsKeptWhenNoOwnerAnswers() {
-        assertPassesTo(betweenCopies().getsNoAnswerFrom(FIRST).getsNoAnswerFrom(SECOND), FIRST);
+        assertPassesTo(betweenCopies().getsNoResponseFrom(FIRST).getsNoResponseFrom(SECOND), FIRST);
     }
 
     @Test
     void anOwnerThatSeemsDownGetsTheConnectionsIfItHasNoCopy() {
-        assertPassesTo(new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.DOWN)), FIRST);
+        assertPassesTo(new ClientSideNode(traefik()).hears(FIRST, tcpClaim(State.DOWN)), FIRST);
     }
 
     @Test
@@ -80,8 +80,8 @@ class PassthroughDecisionTest {
 
     @Test
     void aNodeThatHasTheNameServesItsOwnClients() {
-        VisitedNode node =
-                new VisitedNode(traefik().tcp("store", "")).hears(FIRST, tcpClaim(STORE, Standing.SERVING, 900));
+        ClientSideNode node =
+                new ClientSideNode(traefik().tcp("store", "")).hears(FIRST, tcpClaim(STORE, State.SERVING, 900));
 
         assertServesItself(node);
         assertThat(node.shown().nodes()).containsExactly(SELF, FIRST);
@@ -90,41 +90,41 @@ class PassthroughDecisionTest {
     @Test
     void aTcpRouterYieldsToACopyWhileItsContainerIsDown() {
         assertPassesTo(
-                new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, tcpClaim(Standing.SERVING)),
+                new ClientSideNode(traefik().tcp("store", "service: stopped")).hears(FIRST, tcpClaim(State.SERVING)),
                 FIRST);
     }
 
     @Test
     void aTcpRouterDoesNotYieldToACopyThatIsDownToo() {
         assertServesItself(
-                new VisitedNode(traefik().tcp("store", "service: stopped")).hears(FIRST, tcpClaim(Standing.DOWN)));
+                new ClientSideNode(traefik().tcp("store", "service: stopped")).hears(FIRST, tcpClaim(State.DOWN)));
     }
 
     @Test
     void aTcpRouterYieldsToTheNodeThatServicesYamlNames() {
         assertPassesTo(
-                new VisitedNode(traefik().tcp("store", ""))
-                        .hears(FIRST, tcpClaim(Standing.SERVING))
+                new ClientSideNode(traefik().tcp("store", ""))
+                        .hears(FIRST, tcpClaim(State.SERVING))
                         .refuses(SELF),
                 FIRST);
     }
 
     @Test
     void anHttpRouterCannotYield() {
-        assertServesItself(new VisitedNode(traefik().https("store", CERTIFICATE))
-                .hears(FIRST, certificateClaim(Standing.SERVING))
+        assertServesItself(new ClientSideNode(traefik().https("store", CERTIFICATE))
+                .hears(FIRST, certificateClaim(State.SERVING))
                 .refuses(SELF));
     }
 
     @Test
     void aTcpRouterKeepsItsNameAtItsOwnNodeWhenAnotherNodeHasAnHttpRouter() {
-        assertServesItself(new VisitedNode(traefik().tcp("store", "")).hearsHttpsRoute(SECOND, HOST));
+        assertServesItself(new ClientSideNode(traefik().tcp("store", "")).hearsHttpsRoute(SECOND, HOST));
     }
 
     @Test
     void theRemainingNodesLeaveSuchANameToTheHttpRouter() {
-        VisitedNode node = new VisitedNode(traefik())
-                .hears(FIRST, tcpClaim(Standing.SERVING))
+        ClientSideNode node = new ClientSideNode(traefik())
+                .hears(FIRST, tcpClaim(State.SERVING))
                 .hearsHttpsRoute(SECOND, HOST);
 
         assertHasNoRouter(node, "a router of node2 takes the same name for HTTPS");
@@ -138,16 +138,16 @@ class PassthroughDecisionTest {
     @Test
     void anotherNodesHttpRouterDoesNotReplaceAHostWithAClientCertificate() {
         assertPassesTo(
-                new VisitedNode(traefik())
-                        .hears(FIRST, certificateClaim(Standing.SERVING))
+                new ClientSideNode(traefik())
+                        .hears(FIRST, certificateClaim(State.SERVING))
                         .hearsHttpsRoute(SECOND, HOST),
                 FIRST);
     }
 
     @Test
     void anotherNodesHttpRouterDoesNotTakeTheNameAtAnotherPort() {
-        VisitedNode node = new VisitedNode(traefik().entryPoints(WEBSECURE, "{name: db, address: ':5432'}"))
-                .hears(FIRST, tcpClaim(new PassthroughName(HOST, 5432), Standing.SERVING, 10))
+        ClientSideNode node = new ClientSideNode(traefik().entryPoints(WEBSECURE, "{name: db, address: ':5432'}"))
+                .hears(FIRST, tcpClaim(new PassthroughName(HOST, 5432), State.SERVING, 10))
                 .hearsHttpsRoute(SECOND, HOST);
 
         assertThat(node.router().owner()).hasValue(new Endpoint("10.8.0.1", 5432));
@@ -156,8 +156,8 @@ class PassthroughDecisionTest {
     @ParameterizedTest
     @ValueSource(strings = {"Host(`store.example.org`)", "Host(`*.example.org`)"})
     void anHttpRouterOfThisNodeTakesTheNameBeforeAnyTcpRouter(String rule) {
-        VisitedNode node = new VisitedNode(traefik().https("site", "rule: '" + rule + "'"))
-                .hears(FIRST, tcpClaim(Standing.SERVING));
+        ClientSideNode node = new ClientSideNode(traefik().https("site", "rule: '" + rule + "'"))
+                .hears(FIRST, tcpClaim(State.SERVING));
 
         assertHasNoRouter(node, "this node's router site@docker takes the same name");
     }
@@ -165,14 +165,14 @@ class PassthroughDecisionTest {
     @Test
     void aNodeWithoutTheTemplatePassesNothingOn() {
         assertHasNoRouter(
-                new VisitedNode(traefik().withoutTemplate()).hears(FIRST, tcpClaim(Standing.SERVING)),
+                new ClientSideNode(traefik().withoutTemplate()).hears(FIRST, tcpClaim(State.SERVING)),
                 "builtin:traefik-http");
     }
 
     @Test
     void aNodeWithoutAnEntryPointAtThatPortPassesNothingOn() {
-        VisitedNode node = new VisitedNode(traefik())
-                .hears(FIRST, tcpClaim(new PassthroughName(HOST, 5432), Standing.SERVING, 10));
+        ClientSideNode node = new ClientSideNode(traefik())
+                .hears(FIRST, tcpClaim(new PassthroughName(HOST, 5432), State.SERVING, 10));
 
         assertHasNoRouter(node, "no entry point at port 5432");
     }

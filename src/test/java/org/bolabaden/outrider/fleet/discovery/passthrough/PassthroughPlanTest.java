@@ -40,7 +40,7 @@ class PassthroughPlanTest {
 
     private static final PassthroughSharingPolicy POLICY = new PassthroughSharingPolicy() {
         @Override
-        public CopyPolicy copies(String host) {
+        public CopyPolicy copyPolicy(String host) {
             return CopyPolicy.UNSAID;
         }
 
@@ -94,25 +94,25 @@ class PassthroughPlanTest {
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
-    private static PassthroughPlan.Outcome outcome(PassthroughRouteClassifier local, JsonNode said) {
-        List<PassthroughRoute> claims = PassthroughReportJson.read(said).claims();
+    private static PassthroughPlan.Outcome outcome(PassthroughRouteClassifier classifier, JsonNode reported) {
+        List<PassthroughRoute> claims = PassthroughReportJson.read(reported).claims();
         PassthroughLeases asked = PassthroughLeases.NONE.next(
-                plan(local, claims, PassthroughLeases.NONE).input(0), Instant.EPOCH);
+                plan(classifier, claims, PassthroughLeases.NONE).input(0), Instant.EPOCH);
         Set<PassthroughName> names = claims.stream().map(PassthroughRoute::name).collect(Collectors.toSet());
         PassthroughLeases granted = PassthroughLeases.NONE.next(
                 new PassthroughLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
-        PassthroughPlan plan = plan(local, claims, granted);
+        PassthroughPlan plan = plan(classifier, claims, granted);
         return plan.outcome(
                 asked, new PassthroughPortProber.Results(plan.requests().keySet(), Set.of()), Set.of());
     }
 
     private static PassthroughPlan plan(
-            PassthroughRouteClassifier local, List<PassthroughRoute> claims, PassthroughLeases leases) {
+            PassthroughRouteClassifier classifier, List<PassthroughRoute> claims, PassthroughLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
                 Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughReport(claims, leases), Set.of(), "", true);
         return new PassthroughPlan(
-                local,
-                List.copyOf(local.claims()),
+                classifier,
+                List.copyOf(classifier.claims()),
                 new PassthroughPeers(
                         SELF,
                         Set.of(OWNER),
@@ -155,10 +155,10 @@ class PassthroughPlanTest {
 
     @Test
     void anEntryPointAtAPrivateAddressIsNotOpenedByAPublicOne() {
-        JsonNode said = json(traefik(DB.replace(":5432", "10.8.0.1:5432"), STORE));
+        JsonNode reported = json(traefik(DB.replace(":5432", "10.8.0.1:5432"), STORE));
 
-        assertClosed(outcome(traefik(DB, ""), said), "bound to a private address");
-        assertThat(outcome(traefik(DB.replace(":5432", "10.8.0.2:5432"), ""), said)
+        assertClosed(outcome(traefik(DB, ""), reported), "bound to a private address");
+        assertThat(outcome(traefik(DB.replace(":5432", "10.8.0.2:5432"), ""), reported)
                         .names()
                         .getFirst()
                         .servedBy())
@@ -167,13 +167,14 @@ class PassthroughPlanTest {
 
     @Test
     void aNodeWhoseClientsCanChooseTheirAddressPassesNothingOn() {
-        PassthroughRouteClassifier local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
+        PassthroughRouteClassifier classifier =
+                traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
 
-        assertClosed(outcome(local, json(traefik(DB, STORE))), "proxyProtocol.insecure");
+        assertClosed(outcome(classifier, json(traefik(DB, STORE))), "proxyProtocol.insecure");
     }
 
     @Test
-    void aRouterWithAnUnknownKeyStaysAtHome() {
+    void aRouterWithAnUnknownKeyStaysLocalOnly() {
         PassthroughRouteClassifier owner = traefik(DB, STORE + ", onlyFrom: office");
 
         assertThat(owner.kept())
@@ -208,10 +209,10 @@ class PassthroughPlanTest {
             only_from ; office
             """)
     void aClaimThatIsNotUnderstoodIsClosedAndAddsNoTextToTheFile(String key, String value) {
-        ObjectNode said = json(traefik(DB, STORE));
-        ((ObjectNode) said.at("/claims/0")).put(key, value);
+        ObjectNode reported = json(traefik(DB, STORE));
+        ((ObjectNode) reported.at("/claims/0")).put(key, value);
 
-        PassthroughPlan.Outcome outcome = outcome(traefik(DB, ""), said);
+        PassthroughPlan.Outcome outcome = outcome(traefik(DB, ""), reported);
 
         assertClosed(outcome, "keeps it local only");
         assertThat(outcome.routers().tcp().getFirst().rule()).isEqualTo("HostSNI(`store.example.org`)");

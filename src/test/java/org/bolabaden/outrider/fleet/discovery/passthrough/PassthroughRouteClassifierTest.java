@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.State;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which of a node's routers become claims, and which stay local with a reason. */
 class PassthroughRouteClassifierTest {
-    private static void assertStaysAtHome(PassthroughRouteClassifier names, Standing standing, String reason) {
-        assertThat(names.claims()).extracting(PassthroughRoute::standing).containsExactly(standing);
+    private static void assertStaysLocalOnly(PassthroughRouteClassifier names, State state, String reason) {
+        assertThat(names.claims()).extracting(PassthroughRoute::state).containsExactly(state);
         assertThat(names.kept()).isNotEmpty().allMatch(router -> router.reason().contains(reason));
     }
 
@@ -37,7 +37,7 @@ class PassthroughRouteClassifierTest {
                 .containsExactly(new PassthroughRoute(
                         STORE,
                         Kind.CLIENT_CERTIFICATE,
-                        Standing.SERVING,
+                        State.SERVING,
                         "admin@docker",
                         "",
                         9,
@@ -58,13 +58,13 @@ class PassthroughRouteClassifierTest {
     }
 
     @Test
-    void aHostWhoseRoutersDisagreeAboutTheCertificateStaysAtHome() {
+    void aHostWhoseRoutersDisagreeAboutTheCertificateStaysLocalOnly() {
         PassthroughRouteClassifier names = traefik()
                 .https("store", CERTIFICATE)
                 .https("public", "rule: 'Host(`store.example.org`) && PathPrefix(`/public`)'")
                 .names();
 
-        assertStaysAtHome(names, Standing.KEPT, "different TLS options");
+        assertStaysLocalOnly(names, State.KEPT, "different TLS options");
         assertThat(names.kept())
                 .extracting(LocalOnlyTcpRouter::router)
                 .containsExactlyInAnyOrder("store@docker", "public@docker");
@@ -75,16 +75,16 @@ class PassthroughRouteClassifierTest {
         PassthroughRouteClassifier names =
                 traefik().tcp("store", "").tcp("staff", CERTIFICATE).names();
 
-        assertThat(names.claims()).extracting(PassthroughRoute::standing).containsExactly(Standing.SERVING);
+        assertThat(names.claims()).extracting(PassthroughRoute::state).containsExactly(State.SERVING);
     }
 
     @Test
-    void traefiksDashboardStaysAtHomeEvenBehindAClientCertificate() {
+    void traefiksDashboardStaysLocalOnlyEvenBehindAClientCertificate() {
         PassthroughRouteClassifier names = traefik()
                 .https("dashboard", CERTIFICATE + ", service: api@internal")
                 .names();
 
-        assertStaysAtHome(names, Standing.KEPT, "api@internal");
+        assertStaysLocalOnly(names, State.KEPT, "api@internal");
     }
 
     @Test
@@ -93,22 +93,22 @@ class PassthroughRouteClassifierTest {
                 .tcp("logs", "rule: 'HostSNI(`logs.local.example.org`)'")
                 .names();
 
-        assertStaysAtHome(names, Standing.OWN, "each node has its own");
+        assertStaysLocalOnly(names, State.OWN, "each node has its own");
     }
 
     @Test
     void aNodeThatWritesNoRoutersSharesNoName() {
-        assertStaysAtHome(traefik().tcp("store", "").withoutTemplate().names(), Standing.KEPT, "builtin:traefik-http");
+        assertStaysLocalOnly(traefik().tcp("store", "").withoutTemplate().names(), State.KEPT, "builtin:traefik-http");
     }
 
     @Test
-    void aNameStaysAtHomeIfTheEntryPointForClientsTrustsNoNode() {
+    void aNameStaysLocalOnlyIfTheEntryPointForClientsTrustsNoNode() {
         PassthroughRouteClassifier names = traefik()
                 .entryPoints("{name: websecure, address: ':443'}")
                 .tcp("store", "")
                 .names();
 
-        assertStaysAtHome(names, Standing.KEPT, "websecure does not trust all nodes");
+        assertStaysLocalOnly(names, State.KEPT, "websecure does not trust all nodes");
     }
 
     @Test
@@ -119,8 +119,8 @@ class PassthroughRouteClassifierTest {
                 .names();
 
         assertThat(names.claims())
-                .extracting(route -> route.name().port(), PassthroughRoute::standing)
-                .containsExactly(tuple(25, Standing.OWN), tuple(443, Standing.SERVING));
+                .extracting(route -> route.name().port(), PassthroughRoute::state)
+                .containsExactly(tuple(25, State.OWN), tuple(443, State.SERVING));
         assertThat(names.kept()).isEmpty();
     }
 
@@ -151,13 +151,13 @@ class PassthroughRouteClassifierTest {
 
     @ParameterizedTest
     @CsvSource({"app, app, SERVING", "app, stopped, SERVING", "stopped, stopped, DOWN"})
-    void aNameIsDownOnlyIfNoneOfItsRoutersHasAServer(String one, String other, Standing standing) {
+    void aNameIsDownOnlyIfNoneOfItsRoutersHasAServer(String one, String other, State state) {
         PassthroughRouteClassifier names = traefik()
                 .tcp("one", "service: " + one)
                 .tcp("two", "service: " + other)
                 .names();
 
-        assertThat(names.claims()).extracting(PassthroughRoute::standing).containsExactly(standing);
+        assertThat(names.claims()).extracting(PassthroughRoute::state).containsExactly(state);
     }
 
     @Test
@@ -196,8 +196,8 @@ class PassthroughRouteClassifierTest {
         NodeTraefik broken = traefik().https("store", CERTIFICATE + ", status: disabled");
 
         assertThat(broken.names().claims())
-                .extracting(PassthroughRoute::kind, PassthroughRoute::standing)
-                .containsExactly(tuple(Kind.CLIENT_CERTIFICATE, Standing.KEPT));
+                .extracting(PassthroughRoute::kind, PassthroughRoute::state)
+                .containsExactly(tuple(Kind.CLIENT_CERTIFICATE, State.KEPT));
         assertThat(broken.https("open", "").names().claims()).isEmpty();
     }
 }

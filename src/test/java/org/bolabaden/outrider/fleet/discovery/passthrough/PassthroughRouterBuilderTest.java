@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.FIRST;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.SELF;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.THIRD;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.certificateClaim;
+import static org.bolabaden.outrider.fleet.discovery.passthrough.ClientSideNode.tcpClaim;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOST;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.FIRST;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.SELF;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.THIRD;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.certificateClaim;
-import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.State;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,19 +29,19 @@ class PassthroughRouterBuilderTest {
     private static final String CATCH_ALL = "rule: 'HostSNI(`*`)', priority: 50";
     private static final String WILDCARD = "rule: 'Host(`*.example.org`)', priority: 50";
 
-    private static VisitedNode hearing(NodeTraefik local, PassthroughRoute route) {
-        return new VisitedNode(local).hears(FIRST, route);
+    private static ClientSideNode hearing(NodeTraefik local, PassthroughRoute route) {
+        return new ClientSideNode(local).hears(FIRST, route);
     }
 
-    private static VisitedNode besideAnOwner() {
-        return hearing(traefik(), tcpClaim(Standing.SERVING));
+    private static ClientSideNode besideAnOwner() {
+        return hearing(traefik(), tcpClaim(State.SERVING));
     }
 
     private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, PassthroughRoute route) {
         return hearing(local, route).outcome().routers().misdirected();
     }
 
-    private static void assertClosed(VisitedNode node, String... reason) {
+    private static void assertClosed(ClientSideNode node, String... reason) {
         assertThat(node.router().owner()).isEmpty();
         assertThat(node.shown().servedBy()).isEmpty();
         assertThat(node.shown().reason()).contains(reason);
@@ -59,7 +59,7 @@ class PassthroughRouterBuilderTest {
     @Test
     void connectionsAreClosedWithoutADirectLinkToTheOwner() {
         assertClosed(
-                besideAnOwner().lacksProofOf(FIRST).getsNoAnswerFrom(FIRST),
+                besideAnOwner().lacksProofOf(FIRST).getsNoResponseFrom(FIRST),
                 "node1 does not answer at 10.8.0.1:8443",
                 "direct link");
     }
@@ -75,38 +75,34 @@ class PassthroughRouterBuilderTest {
     }
 
     @Test
-    void aPassedRouterRanksAgainstALocalCatchAllAsOnOneHost() {
+    void aPassthroughRouterRanksAgainstALocalCatchAllAsOnOneHost() {
         NodeTraefik local = traefik().tcp("rest", CATCH_ALL);
 
-        assertThat(hearing(local, tcpClaim(STORE, Standing.SERVING, 10))
-                        .router()
-                        .priority())
+        assertThat(hearing(local, tcpClaim(STORE, State.SERVING, 10)).router().priority())
                 .isLessThan(50);
-        assertThat(hearing(local, tcpClaim(STORE, Standing.SERVING, 90))
-                        .router()
-                        .priority())
+        assertThat(hearing(local, tcpClaim(STORE, State.SERVING, 90)).router().priority())
                 .isGreaterThan(50);
     }
 
     @Test
     void aHostWithAClientCertificateOutranksEveryTcpRouter() {
-        VisitedNode node = hearing(traefik().tcp("rest", CATCH_ALL), certificateClaim(Standing.SERVING));
+        ClientSideNode node = hearing(traefik().tcp("rest", CATCH_ALL), certificateClaim(State.SERVING));
 
         assertThat(node.router().priority()).isGreaterThan(50);
     }
 
     @Test
     void aCopyOutranksTheLocalRouterThatYieldsToIt() {
-        VisitedNode node =
-                hearing(traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(Standing.SERVING));
+        ClientSideNode node =
+                hearing(traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(State.SERVING));
 
         assertThat(node.router().priority()).isGreaterThan(500);
     }
 
     @Test
     void aLocalContainerThatSeemsDownKeepsTheNameUntilACopyCanTakeIt() {
-        VisitedNode node = hearing(
-                        traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(Standing.SERVING))
+        ClientSideNode node = hearing(
+                        traefik().tcp("store", "service: stopped, priority: 500"), tcpClaim(State.SERVING))
                 .lacksLeaseOf(FIRST);
 
         assertThat(node.router().priority()).isLessThan(500);
@@ -114,12 +110,12 @@ class PassthroughRouterBuilderTest {
     }
 
     @Test
-    void aRequestForAPassedHostOverAReusedConnectionGets421() {
+    void aRequestForAPassthroughHostOverAReusedConnectionGets421() {
         PassthroughRouters.Misdirected router =
                 new PassthroughRouters.Misdirected("store.example.org:443", HOST, "", 2, "websecure");
 
-        assertThat(misdirected(traefik(), tcpClaim(Standing.SERVING))).containsExactly(router);
-        assertThat(misdirected(traefik(), certificateClaim(Standing.SERVING))).containsExactly(router);
+        assertThat(misdirected(traefik(), tcpClaim(State.SERVING))).containsExactly(router);
+        assertThat(misdirected(traefik(), certificateClaim(State.SERVING))).containsExactly(router);
     }
 
     /** Returns the claim of a router with client certificates and the priority 40, as a peer reads it. */
@@ -167,7 +163,7 @@ class PassthroughRouterBuilderTest {
 
     @Test
     void theOwnerOfATcpRouterAnswers421Too() {
-        assertThat(new VisitedNode(traefik().tcp("store", ""))
+        assertThat(new ClientSideNode(traefik().tcp("store", ""))
                         .outcome()
                         .routers()
                         .misdirected())
@@ -177,9 +173,9 @@ class PassthroughRouterBuilderTest {
 
     @Test
     void aSilentOwnerWithClientCertificatesIsNotReplacedByATcpRouter() {
-        VisitedNode node = hearing(traefik(), certificateClaim(Standing.SERVING))
-                .hears(VisitedNode.SECOND, tcpClaim(Standing.SERVING))
-                .getsNoAnswerFrom(FIRST);
+        ClientSideNode node = hearing(traefik(), certificateClaim(State.SERVING))
+                .hears(ClientSideNode.SECOND, tcpClaim(State.SERVING))
+                .getsNoResponseFrom(FIRST);
 
         assertThat(node.shown().servedBy()).hasValue(FIRST);
     }
@@ -189,7 +185,7 @@ class PassthroughRouterBuilderTest {
         PassthroughRoute route = new PassthroughRoute(
                 STORE,
                 Kind.TCP,
-                Standing.SERVING,
+                State.SERVING,
                 "store@docker",
                 "ALPN(`imap`)",
                 10,
@@ -206,37 +202,37 @@ class PassthroughRouterBuilderTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SERVING", "DOWN", "KEPT"})
-    void aWildcardRouterDoesNotServeAHostThatAsksForAClientCertificate(Standing standing) {
-        assertThat(misdirected(traefik().https("sites", WILDCARD), certificateClaim(standing)))
+    void aWildcardRouterDoesNotServeAHostThatAsksForAClientCertificate(State state) {
+        assertThat(misdirected(traefik().https("sites", WILDCARD), certificateClaim(state)))
                 .singleElement()
                 .matches(router -> router.host().equals(HOST) && router.priority() > 50);
     }
 
     @Test
     void aWildcardRouterServesTheNameOfAnotherNodesTcpRouter() {
-        assertThat(misdirected(traefik().https("sites", WILDCARD), tcpClaim(Standing.SERVING)))
+        assertThat(misdirected(traefik().https("sites", WILDCARD), tcpClaim(State.SERVING)))
                 .isEmpty();
     }
 
     @Test
     void aLocalRouterThatNamesTheHostGetsNo421() {
-        assertThat(misdirected(traefik().https("store", ""), certificateClaim(Standing.SERVING)))
+        assertThat(misdirected(traefik().https("store", ""), certificateClaim(State.SERVING)))
                 .isEmpty();
     }
 
     @Test
     void anEntryPointWhoseServerSpeaksFirstGetsNo421Router() {
-        assertThat(misdirected(traefik().tcp("ssh", CATCH_ALL + ", tls: null"), certificateClaim(Standing.SERVING)))
+        assertThat(misdirected(traefik().tcp("ssh", CATCH_ALL + ", tls: null"), certificateClaim(State.SERVING)))
                 .isEmpty();
     }
 
     @Test
-    void aRemovedNodeCannotPassConnectionsToAGuardedName() {
-        VisitedNode guarded = new VisitedNode(
+    void aRemovedNodeCannotPassConnectionsToAProtectedName() {
+        ClientSideNode restricted = new ClientSideNode(
                 traefik().tcp("store", "priority: 10, rule: 'HostSNI(`" + HOST + "`) && ClientIP(`10.0.0.0/8`)'"));
-        VisitedNode open = new VisitedNode(traefik().tcp("store", "priority: 10"));
+        ClientSideNode open = new ClientSideNode(traefik().tcp("store", "priority: 10"));
 
-        assertThat(guarded.hasRemoved("10.8.0.7").outcome().routers().tcp())
+        assertThat(restricted.hasRemoved("10.8.0.7").outcome().routers().tcp())
                 .filteredOn(router -> router.priority() > 10)
                 .singleElement()
                 .satisfies(router -> {
@@ -248,17 +244,16 @@ class PassthroughRouterBuilderTest {
 
     @Test
     void anOwnerShowsTheNameThatItShares() {
-        assertThat(new VisitedNode(traefik().tcp("store", "")).shown())
+        assertThat(new ClientSideNode(traefik().tcp("store", "")).shown())
                 .isEqualTo(new PassthroughStatus(
                         STORE, Kind.TCP, "HostSNI(`store.example.org`)", List.of(SELF), Optional.of(SELF), ""));
     }
 
     @Test
-    void aNameThatStaysAtHomeIsShownOnlyIfAnotherNodeHasItToo() {
+    void aNameThatStaysLocalOnlyIsShownOnlyIfAnotherNodeHasItToo() {
         NodeTraefik local = traefik().tcp("store", "onlyFrom: office");
 
-        assertThat(new VisitedNode(local).outcome().names()).isEmpty();
-        assertThat(hearing(local, tcpClaim(Standing.SERVING)).shown().servedBy())
-                .hasValue(SELF);
+        assertThat(new ClientSideNode(local).outcome().names()).isEmpty();
+        assertThat(hearing(local, tcpClaim(State.SERVING)).shown().servedBy()).hasValue(SELF);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
 
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute.State;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,7 +28,7 @@ class TcpRuleExtraMatchersTest {
     void aClaimCarriesTheClientAddressesAndProtocolsOfItsRule() {
         PassthroughRoute route = claimOf("ClientIP(`192.0.2.0/24`) && HostSNI(`store.example.org`) && ALPN(`h2`)");
 
-        assertThat(route.standing()).isEqualTo(Standing.SERVING);
+        assertThat(route.state()).isEqualTo(State.SERVING);
         assertThat(route.condition()).isEqualTo("ClientIP(`192.0.2.0/24`) && ALPN(`h2`)");
     }
 
@@ -54,19 +54,19 @@ class TcpRuleExtraMatchersTest {
     void aRouterWithoutAConditionMakesTheNameEnough() {
         PassthroughRoute route = claimOf("HostSNI(`store.example.org`) && ALPN(`h2`)", "HostSNI(`store.example.org`)");
 
-        assertThat(route.standing()).isEqualTo(Standing.SERVING);
+        assertThat(route.state()).isEqualTo(State.SERVING);
         assertThat(route.condition()).isEmpty();
     }
 
     @Test
-    void aConditionThatMustNotGoIntoAnotherNodesFileKeepsTheNameAtHome() {
+    void aConditionThatMustNotGoIntoAnotherNodesFileKeepsTheNameLocalOnly() {
         PassthroughRouteClassifier names = traefik()
                 .tcp("store", "rule: 'HostSNI(`store.example.org`) && ALPN(`{{ .Key }}`)'")
                 .names();
 
         assertThat(names.claims())
-                .extracting(PassthroughRoute::standing, PassthroughRoute::condition)
-                .containsExactly(tuple(Standing.KEPT, ""));
+                .extracting(PassthroughRoute::state, PassthroughRoute::condition)
+                .containsExactly(tuple(State.KEPT, ""));
         assertThat(names.kept())
                 .singleElement()
                 .matches(router -> router.reason().contains("cannot use its rule"));

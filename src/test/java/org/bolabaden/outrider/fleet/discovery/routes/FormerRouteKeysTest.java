@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
@@ -33,7 +33,7 @@ class FormerRouteKeysTest {
     }
 
     private static NodeRoute started(String router, String rule) {
-        return Offers.since(label(router, rule, 10), NOW);
+        return TestRoutes.since(label(router, rule, 10), NOW);
     }
 
     @Test

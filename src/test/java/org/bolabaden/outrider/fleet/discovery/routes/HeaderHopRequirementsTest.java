@@ -44,16 +44,16 @@ class HeaderHopRequirementsTest {
 
     @Test
     void theFirstNodeAppliesAListUnlessTheOwnerMustSeeTheAddressItself() {
-        assertThat(HeaderHopRequirements.NONE.allowing(RANGES).terms())
+        assertThat(HeaderHopRequirements.NONE.allowing(RANGES).clientIp())
                 .isEqualTo(new ClientIpRequirements(RANGES, false, false));
-        assertThat(LOGIN.allowing(RANGES).terms()).isEqualTo(new ClientIpRequirements(RANGES, false, true));
-        assertThat(LIST.allowing(RANGES).terms()).isEqualTo(new ClientIpRequirements(List.of(), true, false));
+        assertThat(LOGIN.allowing(RANGES).clientIp()).isEqualTo(new ClientIpRequirements(RANGES, false, true));
+        assertThat(LIST.allowing(RANGES).clientIp()).isEqualTo(new ClientIpRequirements(List.of(), true, false));
     }
 
     @Test
     void theOwnerDemandsNothingForALoginThatAnEarlierReleasePassedOn() {
         assertThat(LOGIN.after(HeaderHopRequirements.unjudged(List.of()))
-                        .terms()
+                        .clientIp()
                         .matter())
                 .isFalse();
     }

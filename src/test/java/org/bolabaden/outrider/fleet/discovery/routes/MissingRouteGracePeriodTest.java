@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +19,8 @@ class MissingRouteGracePeriodTest {
     private MissingRouteGracePeriod.Read last =
             new MissingRouteGracePeriod.Read(List.of(SHOP, WIKI), MissingRouteGracePeriod.NONE);
 
-    private void look(long second, Set<String> providers, NodeRoute... found) {
-        last = last.missed()
+    private void poll(long second, Set<String> providers, NodeRoute... found) {
+        last = last.grace()
                 .after(
                         last.routes(),
                         List.of(found),
@@ -42,10 +42,10 @@ class MissingRouteGracePeriodTest {
     @Test
     void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
         String rule = "Host(`a.org`)";
-        NodeRoute released = Offers.needing(
-                Offers.route("a.org", rule, "websecure-app", 80, at(0)), HeaderHopRequirements.unjudged(List.of()));
-        NodeRoute judged = Offers.needing(
-                Offers.route("a.org", rule, "app", 80, at(1)),
+        NodeRoute released = TestRoutes.needing(
+                TestRoutes.route("a.org", rule, "websecure-app", 80, at(0)), HeaderHopRequirements.unjudged(List.of()));
+        NodeRoute judged = TestRoutes.needing(
+                TestRoutes.route("a.org", rule, "app", 80, at(1)),
                 HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false));
 
         assertThat(MissingRouteGracePeriod.NONE
@@ -57,37 +57,37 @@ class MissingRouteGracePeriodTest {
                         .routes())
                 .singleElement()
                 .matches(route -> route.router().equals("app@docker")
-                        && Offers.needs(route).excused());
+                        && TestRoutes.needs(route).excused());
     }
 
     @Test
-    void aRouteIsGoneWhenTwoLooksInARowLackIt() {
-        look(1, DOCKER, WIKI);
+    void aRouteIsGoneWhenTwoPollsInARowLackIt() {
+        poll(1, DOCKER, WIKI);
         assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
 
-        look(2, DOCKER, WIKI);
+        poll(2, DOCKER, WIKI);
         assertThat(served()).containsExactly(WIKI.host().text());
         assertThat(last.routes()).hasSize(2);
 
-        look(602, DOCKER, WIKI);
+        poll(602, DOCKER, WIKI);
         assertThat(last.routes()).hasSize(1);
     }
 
     @Test
     void aTraefikThatHasSuddenlyNothingOfDockerTakesNothingBackForTenMinutes() {
         for (int second = 1; second < 600; second++) {
-            look(second, Set.of("file"));
+            poll(second, Set.of("file"));
         }
         assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
 
-        look(601, Set.of("file"));
+        poll(601, Set.of("file"));
         assertThat(served()).isEmpty();
     }
 
     @Test
     void whatComesBackIsTheSameAsBefore() {
-        look(1, Set.of());
-        look(2, DOCKER, Offers.since(SHOP, at(2)), Offers.since(WIKI, at(2)));
+        poll(1, Set.of());
+        poll(2, DOCKER, TestRoutes.since(SHOP, at(2)), TestRoutes.since(WIKI, at(2)));
 
         assertThat(last.routes()).containsExactly(SHOP, WIKI);
     }

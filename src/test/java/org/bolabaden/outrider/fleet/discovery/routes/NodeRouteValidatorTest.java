@@ -8,7 +8,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,9 +20,9 @@ class NodeRouteValidatorTest {
 
     @Test
     void anAddressListMustHoldAddressesAlone() {
-        assertThat(NodeRouteValidator.canBe(Offers.allowing(PAGES, "10.8.0.0/24", "2001:db8::/32")))
+        assertThat(NodeRouteValidator.canBe(TestRoutes.allowing(PAGES, "10.8.0.0/24", "2001:db8::/32")))
                 .isTrue();
-        assertThat(NodeRouteValidator.canBe(Offers.allowing(PAGES, "10.8.0.0/24", "office")))
+        assertThat(NodeRouteValidator.canBe(TestRoutes.allowing(PAGES, "10.8.0.0/24", "office")))
                 .isFalse();
     }
 
@@ -37,18 +37,18 @@ class NodeRouteValidatorTest {
 
     @Test
     void everyPriorityThatANodeReportsIsAcceptedAndNoneThatCouldOverflow() {
-        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MIN_VALUE / 2)))
+        assertThat(NodeRouteValidator.canBe(TestRoutes.ranking(PAGES, Integer.MIN_VALUE / 2)))
                 .isTrue();
-        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MAX_VALUE / 2)))
+        assertThat(NodeRouteValidator.canBe(TestRoutes.ranking(PAGES, Integer.MAX_VALUE / 2)))
                 .isTrue();
-        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MIN_VALUE)))
+        assertThat(NodeRouteValidator.canBe(TestRoutes.ranking(PAGES, Integer.MIN_VALUE)))
                 .isFalse();
-        assertThat(NodeRouteValidator.canBe(Offers.ranking(PAGES, Integer.MAX_VALUE)))
+        assertThat(NodeRouteValidator.canBe(TestRoutes.ranking(PAGES, Integer.MAX_VALUE)))
                 .isFalse();
     }
 
     @Test
-    void aRouterAtHomeHasNoRuleOrOneForItsHostAlone() {
+    void aRouterLocalOnlyHasNoRuleOrOneForItsHostAlone() {
         assertThat(NodeRouteValidator.canBe(kept("", 10))).isTrue();
         assertThat(NodeRouteValidator.canBe(kept(ADMIN, 10))).isTrue();
         assertThat(NodeRouteValidator.canBe(kept("Host(`blog.example.org`)", 10)))
@@ -58,9 +58,9 @@ class NodeRouteValidatorTest {
     }
 
     @Test
-    void aRouterAtHomeNeedsAValidHostAndPriority() {
+    void aRouterLocalOnlyNeedsAValidHostAndPriority() {
         assertThat(NodeRouteValidator.canBe(
-                        new HomeRouter(new ClaimedHost("no host"), 10, "", Set.of(EntryPointScheme.HTTPS))))
+                        new UnsharedRouter(new ClaimedHost("no host"), 10, "", Set.of(EntryPointScheme.HTTPS))))
                 .isFalse();
         assertThat(NodeRouteValidator.canBe(kept(ADMIN, Integer.MAX_VALUE))).isFalse();
     }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class DiscoveredServicesMergeResultRegistryTest {
 
     @Test
     void theVersionChangesWithAnyServiceAndWithTheRefusedRequests() throws Exception {
-        NodeRoute wiki = Offers.route("wiki.example.org");
+        NodeRoute wiki = TestRoutes.route("wiki.example.org");
         String before = version(node2(PAGES, wiki));
 
         assertThat(version(node2(PAGES, wiki))).isEqualTo(before);
@@ -85,7 +85,7 @@ class DiscoveredServicesMergeResultRegistryTest {
     }
 
     @Test
-    void aRouterAtHomeClosesNothingOfAHostThatServicesYamlGivesBackends() throws Exception {
+    void aRouterLocalOnlyClosesNothingOfAHostThatServicesYamlGivesBackends() throws Exception {
         Report there = node2().keeping(kept(ADMIN, 50));
 
         assertThat(closed("", there)).hasSize(1);

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -79,19 +79,14 @@ class DiscoveredServicesMergeResultTest {
     @Test
     void aLabelOfTheLowestPriorityIsServedByTheOthersToo() throws Exception {
         Map<NodeName, NodeRoutes> words =
-                Map.of(new NodeName("node_1"), at("10.8.0.1", Offers.ranking(route(SHOP), 1)));
+                Map.of(new NodeName("node_1"), at("10.8.0.1", TestRoutes.ranking(route(SHOP), 1)));
 
-        assertThat(on("node2", words)
-                        .route()
-                        .orElseThrow()
-                        .variants()
-                        .getFirst()
-                        .priority())
+        assertThat(on("node2", words).route().orElseThrow().routers().getFirst().priority())
                 .isEqualTo(2);
         assertThat(on("node_1", words)
                         .route()
                         .orElseThrow()
-                        .variants()
+                        .routers()
                         .getFirst()
                         .priority())
                 .isEqualTo(-1);

@@ -2,10 +2,10 @@ package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -34,26 +34,26 @@ class FleetRoutersForHostNameTest {
     private static final NodeRoute API = route(HOST, SITE.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final String ALL_HOSTS = "Host(`example.org`) || HostRegexp(`.+`)";
 
-    private final Map<NodeName, NodeRoutes> offers = new TreeMap<>();
+    private final Map<NodeName, NodeRoutes> routesByNode = new TreeMap<>();
 
-    private static WildcardRouter wide(String rule, int priority, EntryPointScheme scheme) {
+    private static WildcardRouter wildcard(String rule, int priority, EntryPointScheme scheme) {
         return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, scheme);
     }
 
     private static WildcardRouter catchAll(int priority) {
-        return wide(ALL_HOSTS, priority, EntryPointScheme.HTTPS);
+        return wildcard(ALL_HOSTS, priority, EntryPointScheme.HTTPS);
     }
 
     /** An unshared router for all of the host, as which a catch-all that names the host is reported too. */
-    private static HomeRouter unshared(int priority) {
-        return new HomeRouter(new ClaimedHost(HOST), priority, SITE.rule(), Set.of(EntryPointScheme.HTTPS));
+    private static UnsharedRouter unshared(int priority) {
+        return new UnsharedRouter(new ClaimedHost(HOST), priority, SITE.rule(), Set.of(EntryPointScheme.HTTPS));
     }
 
-    private void has(int node, WildcardRouter wide, HomeRouter... home) {
+    private void has(int node, WildcardRouter wildcard, UnsharedRouter... localOnly) {
         NodeRoutes plain = at("10.8.0." + node);
-        TraefikCapabilities facts =
-                new TraefikCapabilities(true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
-        offers.put(
+        TraefikCapabilities capabilities =
+                new TraefikCapabilities(true, true, true, List.of(wildcard), List.of(), Map.of(), NodeLinkReport.WHOLE);
+        routesByNode.put(
                 node(node),
                 new NodeRoutes(
                         plain.edge(),
@@ -61,22 +61,23 @@ class FleetRoutersForHostNameTest {
                         plain.entryPoints(),
                         List.of(),
                         List.of(),
-                        List.of(home),
+                        List.of(localOnly),
                         Optional.empty(),
-                        Optional.of(facts)));
+                        Optional.of(capabilities)));
     }
 
     private FleetRoutersForHostName host() {
-        return FleetRoutersForHostName.byHost(HERE, offers).get(new ClaimedHost(HOST));
+        return FleetRoutersForHostName.byHost(HERE, routesByNode).get(new ClaimedHost(HOST));
     }
 
     @Test
     void aHostHasTheRoutesAndUnsharedRoutersOfAllNodesAndNoneOfAnotherHost() {
-        offers.put(node(1), Offers.keeping(at("10.8.0.1", SITE), HOST, SITE.rule(), 5));
-        offers.put(node(2), Offers.keeping(at("10.8.0.2", API, route("blog.example.org")), HOST, SITE.rule(), 7));
+        routesByNode.put(node(1), TestRoutes.keeping(at("10.8.0.1", SITE), HOST, SITE.rule(), 5));
+        routesByNode.put(
+                node(2), TestRoutes.keeping(at("10.8.0.2", API, route("blog.example.org")), HOST, SITE.rule(), 7));
 
         assertThat(host().allRoutes()).containsExactly(SITE, API);
-        assertThat(host().allHome()).containsExactly(unshared(5), unshared(7));
+        assertThat(host().allLocalOnly()).containsExactly(unshared(5), unshared(7));
     }
 
     @Test
@@ -84,8 +85,8 @@ class FleetRoutersForHostNameTest {
         has(1, catchAll(1), unshared(1));
         has(2, catchAll(40), unshared(40));
 
-        assertThat(host().wide()).containsExactly(unshared(1));
-        assertThat(host().home()).isEqualTo(Map.of(node(1), List.of(unshared(1))));
+        assertThat(host().wildcards()).containsExactly(unshared(1));
+        assertThat(host().localOnly()).isEqualTo(Map.of(node(1), List.of(unshared(1))));
     }
 
     @Test
@@ -93,22 +94,22 @@ class FleetRoutersForHostNameTest {
         has(1, catchAll(1));
         has(2, catchAll(1), unshared(1), unshared(50));
 
-        assertThat(host().homeOf(node(2))).containsExactly(unshared(50));
+        assertThat(host().localOnlyOf(node(2))).containsExactly(unshared(50));
     }
 
     @ParameterizedTest
     @CsvSource({"PathPrefix(`/metrics`), HTTPS", "HostRegexp(`.+`), HTTP", "Host(`*.example.net`), HTTPS"})
     void anotherNodesCatchAllCountsIfThisNodesTakesOtherRequests(String rule, EntryPointScheme scheme) {
-        has(1, wide(rule, 1, scheme));
+        has(1, wildcard(rule, 1, scheme));
         has(2, catchAll(1), unshared(1));
 
-        assertThat(host().homeOf(node(2))).containsExactly(unshared(1));
+        assertThat(host().localOnlyOf(node(2))).containsExactly(unshared(1));
     }
 
     @Test
     void droppingOneNodesRouteLeavesItsOtherRulesAndTheCopies() {
-        offers.put(node(2), at("10.8.0.2", SITE, API));
-        offers.put(node(3), at("10.8.0.3", SITE));
+        routesByNode.put(node(2), at("10.8.0.2", SITE, API));
+        routesByNode.put(node(3), at("10.8.0.3", SITE));
 
         assertThat(host().without(node(2), SITE.rule()).routes())
                 .isEqualTo(Map.of(node(2), List.of(API), node(3), List.of(SITE)));

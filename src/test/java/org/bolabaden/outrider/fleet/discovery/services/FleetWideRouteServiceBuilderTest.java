@@ -1,15 +1,15 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.THIRD;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
-import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.guarded;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node2;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node3;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.restricted;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ class FleetWideRouteServiceBuilderTest {
 
     @Test
     void aCopyThatNoHopMayReachIsNoBackend() throws Exception {
-        assertThat(backends("", node2(PAGES), node3(guarded(PAGES, "a ban list"))))
+        assertThat(backends("", node2(PAGES), node3(restricted(PAGES, "a ban list"))))
                 .extracting(Backend::node)
                 .containsExactly(OTHER);
     }

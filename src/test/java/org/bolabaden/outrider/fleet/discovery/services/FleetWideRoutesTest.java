@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.junit.jupiter.api.Test;
 
 /** What all nodes serve, by what each says of itself. */
@@ -31,7 +31,7 @@ class FleetWideRoutesTest {
     private static final NodeName TWO = new NodeName("node2");
 
     private static List<FleetWideRoute> merged(Map<NodeName, NodeRoutes> words) {
-        return Offers.shared(words, NOW);
+        return TestRoutes.shared(words, NOW);
     }
 
     @Test
@@ -57,7 +57,7 @@ class FleetWideRoutesTest {
     /** Else the third node's clients would get round the list of one by that of the other. */
     @Test
     void aNodeThatLetsInOtherAddressesStaysApart() {
-        NodeRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
+        NodeRoute listed = TestRoutes.allowing(TestRoutes.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
         FleetWideRoute shop = merged(Map.of(ONE, at("10.8.0.1", listed), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
@@ -75,12 +75,12 @@ class FleetWideRoutesTest {
                 .singleElement()
                 .matches(route -> !route.isGone());
 
-        assertThat(Offers.shared(Map.of(ONE, word), NOW.plus(Duration.ofMinutes(10))))
+        assertThat(TestRoutes.shared(Map.of(ONE, word), NOW.plus(Duration.ofMinutes(10))))
                 .isEmpty();
     }
 
     @Test
-    void aHostThatOneNodeGuardsByTlsIsNobodyElses() {
+    void aHostThatOneNodeProtectsByTlsIsNobodyElses() {
         NodeRoutes closing = new NodeRoutes(
                 at("10.8.0.1").edge(),
                 at("10.8.0.1").plainEdge(),

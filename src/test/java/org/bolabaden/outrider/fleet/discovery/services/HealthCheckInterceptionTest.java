@@ -1,16 +1,16 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.catchAll;
-import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.guarded;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.kept;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node2;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node3;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.plain;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.restricted;
 
 import java.nio.file.Path;
 import java.util.Optional;
@@ -106,7 +106,7 @@ class HealthCheckInterceptionTest {
         NodeRoute front = label("pages", WHOLE + " && Path(`/`)", 20);
 
         assertThat(requestedPath("", node2(PAGES, front))).contains("/");
-        assertThat(requestedPath("", node2(PAGES, guarded(front, "an allowlist"))))
+        assertThat(requestedPath("", node2(PAGES, restricted(front, "an allowlist"))))
                 .isEmpty();
     }
 

@@ -12,23 +12,23 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.junit.jupiter.api.Test;
 
 class HealthCheckRateLimitTest {
     private static final NodeName HERE = new NodeName("node1");
 
     private static NodeRoutes routes(String address, int from, int to) {
-        return Offers.at(
+        return TestRoutes.at(
                 address,
                 IntStream.range(from, to)
-                        .mapToObj(number -> Offers.route("app" + number + ".example.org"))
+                        .mapToObj(number -> TestRoutes.route("app" + number + ".example.org"))
                         .toArray(NodeRoute[]::new));
     }
 
     @Test
     void manyNamesOnOneNodeEachTakeNoChecksFromCopies() {
-        List<FleetWideRoute> routes = Offers.shared(
+        List<FleetWideRoute> routes = TestRoutes.shared(
                 Map.of(HERE, routes("10.8.0.1", 0, 11), new NodeName("node2"), routes("10.8.0.2", 10, 111)),
                 Instant.EPOCH);
 

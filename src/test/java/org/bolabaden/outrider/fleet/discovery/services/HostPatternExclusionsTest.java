@@ -1,17 +1,17 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.catchAll;
-import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.guarded;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.kept;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node3;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.restricted;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -40,15 +40,15 @@ class HostPatternExclusionsTest {
         ConfigWithDiscoveredServices discovered = SharedServicesFixture.state(directory, services, reports);
         HostPatternExclusions exceptions = new HostPatternExclusions(
                 HERE,
-                discovered.input().offers(),
+                discovered.input().routesByNode(),
                 discovered.configured().registry(),
                 discovered.shared().refused());
         String rule = HostPatterns.matcher(PATTERN).text();
         Rule narrowed = Rule.asWritten(exceptions
                 .narrow(new HopConfig.Closed(PATTERN, rule, EntryPointScheme.HTTPS, 50))
                 .rule());
-        assertThat(narrowed.answer("other.example.org", "/")).isEqualTo(Rule.Answer.YES);
-        return narrowed.answer(host, path) == Rule.Answer.YES;
+        assertThat(narrowed.match("other.example.org", "/")).isEqualTo(Rule.Match.YES);
+        return narrowed.match(host, path) == Rule.Match.YES;
     }
 
     @Test
@@ -78,8 +78,8 @@ class HostPatternExclusionsTest {
     }
 
     @Test
-    void aGuardedPathIsLeftOutAtAnyPriorityAndTheRestOfItsHostIsNot() throws ConfigurationException {
-        Report report = node3(guarded(label("admin", ADMIN, 5), "an allowlist"));
+    void aProtectedPathIsLeftOutAtAnyPriorityAndTheRestOfItsHostIsNot() throws ConfigurationException {
+        Report report = node3(restricted(label("admin", ADMIN, 5), "an allowlist"));
 
         assertThat(takes(SHOP, "/admin", report)).isFalse();
         assertThat(takes(SHOP, "/", report)).isTrue();
@@ -104,7 +104,7 @@ class HostPatternExclusionsTest {
     }
 
     @Test
-    void aPassedNameIsLeftOut() throws ConfigurationException {
+    void aPassthroughNameIsLeftOut() throws ConfigurationException {
         assertThat(takes(SHOP, "/", node3().withTcpRouter())).isFalse();
     }
 
@@ -148,8 +148,9 @@ class HostPatternExclusionsTest {
     }
 
     private static Report namingTheShopBeside(String matcher, int priority) {
-        WildcardRouter wide = catchAll(WHOLE + " || " + matcher, priority);
-        return node3().catching(wide).keeping(wide.at(new ClaimedHost(SHOP)).orElseThrow());
+        WildcardRouter wildcard = catchAll(WHOLE + " || " + matcher, priority);
+        return node3().catching(wildcard)
+                .keeping(wildcard.at(new ClaimedHost(SHOP)).orElseThrow());
     }
 
     @Test

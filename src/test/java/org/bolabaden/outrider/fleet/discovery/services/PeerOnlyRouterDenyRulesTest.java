@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -20,7 +20,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which requests node1 refuses because they belong to a router that stays local on node2. */
 class PeerOnlyRouterDenyRulesTest {
     private static final NodeRoute PAGES = label("pages", WHOLE, 10);
-    private static final HomeRouter DASHBOARD = kept(ADMIN, 50);
+    private static final UnsharedRouter DASHBOARD = kept(ADMIN, 50);
 
     private static List<HopConfig.Closed> closed(Report... reports) {
         return new PeerOnlyRouterDenyRules(
@@ -45,15 +45,15 @@ class PeerOnlyRouterDenyRulesTest {
     }
 
     @Test
-    void aPathThatStaysAtHomeElsewhereDoesNotFallToTheOpenRouterHere() {
+    void aPathThatStaysLocalOnlyElsewhereDoesNotFallToTheOpenRouterHere() {
         assertThat(closed(node1(PAGES), node2().keeping(DASHBOARD)))
                 .containsExactly(new HopConfig.Closed(new ClaimedHost(SHOP), ADMIN, EntryPointScheme.HTTPS, 49));
     }
 
     @Test
     void aRouterBelowTheCatchAllIsRefusedOnlyForItsTlsOptions() {
-        HomeRouter modern =
-                new HomeRouter(new ClaimedHost(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
+        UnsharedRouter modern =
+                new UnsharedRouter(new ClaimedHost(SHOP), 4, WHOLE, Set.of(EntryPointScheme.HTTPS), "modern@file");
 
         assertThat(refuses(node1().catching(catchAll(5)), node2().keeping(modern)))
                 .isTrue();
@@ -62,7 +62,7 @@ class PeerOnlyRouterDenyRulesTest {
     }
 
     @Test
-    void aHostThatNoNodeOffersIsLeftToEachNodeThatHasARouterForIt() {
+    void aHostThatNoNodeSharesIsLeftToEachNodeThatHasARouterForIt() {
         assertThat(refuses(node1().keeping(kept(WHOLE, 20)), node2().keeping(DASHBOARD)))
                 .isFalse();
         assertThat(refuses(node1().keeping(kept(WHOLE, 20)).catching(catchAll(1)), node2().keeping(DASHBOARD)))
@@ -70,7 +70,7 @@ class PeerOnlyRouterDenyRulesTest {
     }
 
     @Test
-    void aHostWithAnOfferedRouteIsNotLeftToEachNode() {
+    void aHostWithASharedRouteIsNotLeftToEachNode() {
         assertThat(refuses(node1(PAGES).keeping(kept(API, 20)), node2().keeping(DASHBOARD)))
                 .isTrue();
     }
@@ -128,7 +128,7 @@ class PeerOnlyRouterDenyRulesTest {
 
     @ParameterizedTest
     @CsvSource({"49, true", "50, false", "51, false"})
-    void anOfferedRouteWithTheSameRuleGetsTheRequestsUnlessItIsLower(int priority, boolean refused) {
+    void aSharedRouteWithTheSameRuleGetsTheRequestsUnlessItIsLower(int priority, boolean refused) {
         assertThat(refuses(node1(PAGES), node2().keeping(DASHBOARD), node3(label("admin", ADMIN, priority))))
                 .isEqualTo(refused);
     }

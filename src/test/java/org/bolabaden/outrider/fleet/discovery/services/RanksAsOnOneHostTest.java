@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -45,7 +45,7 @@ class RanksAsOnOneHostTest {
         }
 
         NodeRoute route() {
-            return Offers.route(HOST, rule(), "r" + PATHS.indexOf(path), 80, NOW, priority);
+            return TestRoutes.route(HOST, rule(), "r" + PATHS.indexOf(path), 80, NOW, priority);
         }
     }
 
@@ -110,15 +110,15 @@ class RanksAsOnOneHostTest {
     }
 
     private static List<Written> written(List<Label> labels) {
-        Map<NodeName, NodeRoutes> offers = new TreeMap<>(Map.of(
-                Offers.HERE, Offers.at("10.8.0.1", routes(labels, Place.THERE)),
-                Offers.OTHER, Offers.at("10.8.0.2", routes(labels, Place.HERE))));
+        Map<NodeName, NodeRoutes> routesByNode = new TreeMap<>(Map.of(
+                TestRoutes.HERE, TestRoutes.at("10.8.0.1", routes(labels, Place.THERE)),
+                TestRoutes.OTHER, TestRoutes.at("10.8.0.2", routes(labels, Place.HERE))));
         RouterPriorities priorities = RouterPriorities.of(
-                Offers.HERE,
+                TestRoutes.HERE,
                 EntryPointScheme.HTTPS,
-                FleetRoutersForHostName.byHost(Offers.HERE, offers).get(new ClaimedHost(HOST)));
+                FleetRoutersForHostName.byHost(TestRoutes.HERE, routesByNode).get(new ClaimedHost(HOST)));
         List<Written> routers = new ArrayList<>();
-        for (FleetWideRoute route : RouterPrioritiesTest.shared(offers)) {
+        for (FleetWideRoute route : RouterPrioritiesTest.shared(routesByNode)) {
             Label label = labels.stream()
                     .filter(one -> one.rule().equals(route.route().rule()))
                     .findFirst()
@@ -141,6 +141,6 @@ class RanksAsOnOneHostTest {
     }
 
     private static boolean isTaken(String rule, String path) {
-        return Rule.asWritten(rule).answer(HOST, path) == Rule.Answer.YES;
+        return Rule.asWritten(rule).match(HOST, path) == Rule.Match.YES;
     }
 }

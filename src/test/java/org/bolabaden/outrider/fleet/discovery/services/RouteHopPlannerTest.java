@@ -3,11 +3,11 @@ package org.bolabaden.outrider.fleet.discovery.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
 import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.entryPoint;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.needing;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.needing;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.net.URI;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,13 +34,13 @@ class RouteHopPlannerTest {
     private static final NodeRoute API =
             route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final NodeRoute OTHER_APPLICATION = route(SHOP.host().text(), SHOP.rule(), "other", 80, NOW);
-    private static final NodeRoute GUARDED =
+    private static final NodeRoute RESTRICTED =
             needing(SHOP, HeaderHopRequirements.of(Level.ADDRESS, "bans@file is a plugin", false));
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
     private RouteHopPlanner variants() {
-        FleetWideRoute shop = Offers.shared(fleet.offers, NOW).stream()
+        FleetWideRoute shop = TestRoutes.shared(fleet.routesByNode, NOW).stream()
                 .filter(route -> route.route().router().equals(SHOP.router()))
                 .findFirst()
                 .orElseThrow();
@@ -48,8 +48,8 @@ class RouteHopPlannerTest {
                 fleet.choices(),
                 shop,
                 EntryPointScheme.HTTPS,
-                FleetRoutersForHostName.byHost(HERE, fleet.offers).get(SHOP.host()),
-                new HostPatternExclusions(HERE, fleet.offers, Registry.EMPTY, List.of()));
+                FleetRoutersForHostName.byHost(HERE, fleet.routesByNode).get(SHOP.host()),
+                new HostPatternExclusions(HERE, fleet.routesByNode, Registry.EMPTY, List.of()));
     }
 
     private HopRouterSettings variant() {
@@ -57,7 +57,7 @@ class RouteHopPlannerTest {
     }
 
     private static NodeRoute withOptions(NodeRoute route, String options) {
-        int priority = Offers.priority(route);
+        int priority = TestRoutes.priority(route);
         return route.with(
                 EntryPointScheme.HTTPS, new OwnerRouter(priority, priority, options, HeaderHopRequirements.NONE));
     }
@@ -103,18 +103,18 @@ class RouteHopPlannerTest {
     }
 
     @Test
-    void aGuardedRouteIsRefusedOnlyWhileItExists() {
-        fleet.has(2, entryPoint(), GUARDED);
+    void aProtectedRouteIsRefusedOnlyWhileItExists() {
+        fleet.has(2, entryPoint(), RESTRICTED);
         assertThat(variants().unserved().map(RefusedPeerRoute::node)).hasValue(node(2));
 
-        fleet.has(2, entryPoint(), GUARDED.gone(NOW));
+        fleet.has(2, entryPoint(), RESTRICTED.gone(NOW));
         assertThat(variants().unserved()).isEmpty();
     }
 
     @Test
-    void aGuardedRouteIsNotRefusedWhereThisNodesOwnApplicationHasTheName() {
+    void aProtectedRouteIsNotRefusedWhereThisNodesOwnApplicationHasTheName() {
         fleet.has(1, entryPoint(), OTHER_APPLICATION);
-        fleet.has(2, entryPoint(), GUARDED);
+        fleet.has(2, entryPoint(), RESTRICTED);
 
         assertThat(variants().unserved()).isEmpty();
     }

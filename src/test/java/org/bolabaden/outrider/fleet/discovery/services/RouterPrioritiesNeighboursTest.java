@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.API;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How node1 ranks its routers for a route when other routers have the same priority or one next to it. */
 class RouterPrioritiesNeighboursTest {
     private static final NodeRoute PAGES = label("pages", WHOLE, 10);
-    private static final NodeRoute LISTED = Offers.allowing(PAGES, "10.8.0.0/24");
+    private static final NodeRoute LISTED = TestRoutes.allowing(PAGES, "10.8.0.0/24");
 
     /** Node1's ranking of the shared route whose owners include the router pages@docker. */
     private record Ranking(RouterPriorities priorities, FleetWideRoute pages) {
@@ -52,19 +52,19 @@ class RouterPrioritiesNeighboursTest {
             return priorities.except(pages);
         }
 
-        List<String> leftOutOfTheGuard() {
+        List<String> leftOutOfTheAccessControl() {
             return priorities.guard(pages).orElseThrow().except();
         }
     }
 
     private static Ranking ranking(Report... reports) {
-        Map<NodeName, NodeRoutes> offers = fleet(reports);
+        Map<NodeName, NodeRoutes> routesByNode = fleet(reports);
         return new Ranking(
                 RouterPriorities.of(
                         HERE,
                         EntryPointScheme.HTTPS,
-                        FleetRoutersForHostName.byHost(HERE, offers).get(new ClaimedHost(SHOP))),
-                Offers.shared(offers, NOW).stream()
+                        FleetRoutersForHostName.byHost(HERE, routesByNode).get(new ClaimedHost(SHOP))),
+                TestRoutes.shared(routesByNode, NOW).stream()
                         .filter(sharedRoute -> sharedRoute.owners().values().stream()
                                 .anyMatch(route -> route.router().equals(PAGES.router())))
                         .findFirst()
@@ -74,27 +74,27 @@ class RouterPrioritiesNeighboursTest {
     @ParameterizedTest
     @CsvSource({"3, 3", "4, 3"})
     void aStandInStaysAboveThePatternsOfServicesYaml(int priority, int standIn) {
-        assertThat(ranking(node1(), node2(Offers.ranking(PAGES, priority))).below())
+        assertThat(ranking(node1(), node2(TestRoutes.ranking(PAGES, priority))).below())
                 .isEqualTo(standIn);
     }
 
     @ParameterizedTest
     @CsvSource({"7, 9", "8, 10", "9, 10", "10, 9", "11, 9"})
-    void aStandInLeavesRoomForALowerRouteAndItsGuard(int neighbour, int standIn) {
+    void aStandInLeavesRoomForALowerRouteAndItsAccessControl(int neighbour, int standIn) {
         assertThat(ranking(node1(), node2(PAGES, label("api", API, neighbour))).below())
                 .isEqualTo(standIn);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aRouterAtHomeWithTheSameRuleKeepsItsClientsUnlessItIsLower(int priority) {
-        assertThat(ranking(node1().keeping(kept(WHOLE, priority)), node2(Offers.ranking(PAGES, 1)))
+    void aRouterLocalOnlyWithTheSameRuleKeepsItsClientsUnlessItIsLower(int priority) {
+        assertThat(ranking(node1().keeping(kept(WHOLE, priority)), node2(TestRoutes.ranking(PAGES, 1)))
                         .below())
                 .isEqualTo(-1);
     }
 
     @Test
-    void aLowerRouterAtHomeWithTheSameRuleLosesToTheLabelOfAnotherNode() {
+    void aLowerRouterLocalOnlyWithTheSameRuleLosesToTheLabelOfAnotherNode() {
         assertThat(ranking(node1().keeping(kept(WHOLE, 5)), node2(PAGES)).below())
                 .isEqualTo(9);
     }
@@ -103,7 +103,7 @@ class RouterPrioritiesNeighboursTest {
     void aLabelOfAnotherNodeComesBeforeACatchAllThatNamesItsHost() {
         Report here = node1().keeping(kept(WHOLE, 1)).catching(catchAll(WHOLE + " || HostRegexp(`.+`)", 1));
 
-        assertThat(ranking(here, node2(Offers.ranking(PAGES, 1))).below()).isEqualTo(2);
+        assertThat(ranking(here, node2(TestRoutes.ranking(PAGES, 1))).below()).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -126,7 +126,7 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void aStandInThatStaysBelowAHigherRouteLeavesNothingOut() {
-        Ranking ranking = ranking(node1(), node2(Offers.ranking(PAGES, 3), label("api", API, 4)));
+        Ranking ranking = ranking(node1(), node2(TestRoutes.ranking(PAGES, 3), label("api", API, 4)));
 
         assertThat(ranking.below()).isEqualTo(3);
         assertThat(ranking.except()).isEmpty();
@@ -134,7 +134,7 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void theRouterAboveASickLabelLeavesOutTheNextHigherRouteButNotItsOwnCopy() {
-        Report there = node2(Offers.ranking(PAGES, 11), label("api", API, 11));
+        Report there = node2(TestRoutes.ranking(PAGES, 11), label("api", API, 11));
 
         assertThat(ranking(node1(PAGES), there).except()).containsExactly(API);
     }
@@ -147,7 +147,7 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void aSickCopyIsBypassedEvenIfTheFirstCopyHasAnotherName() {
-        NodeRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(CopyPolicy.ONE_AT_A_TIME);
+        NodeRoute spare = TestRoutes.since(label("spare", WHOLE, 10), NOW).with(CopyPolicy.ONE_AT_A_TIME);
 
         assertThat(ranking(node1(spare), node2(PAGES.with(CopyPolicy.ONE_AT_A_TIME)))
                         .above())
@@ -170,7 +170,7 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-    void aRenamedRouterIsGuardedWhileItsOldNameIsRemembered() {
+    void aRenamedRouterIsProtectedWhileItsOldNameIsRemembered() {
         Ranking ranking = ranking(node1(label("old", WHOLE, 5).gone(NOW), LISTED));
 
         assertThat(ranking.priorities().guard(ranking.pages())).isPresent();
@@ -178,32 +178,33 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
-    void aGuardLeavesOutTheRouteThatHasItsPriority() {
+    void anAccessControlLeavesOutTheRouteThatHasItsPriority() {
         Report here = node1(LISTED, label("api", API, 11));
 
-        assertThat(ranking(here).leftOutOfTheGuard()).containsExactly(API);
-        assertThat(ranking(here.keeping(kept(ADMIN, 50))).leftOutOfTheGuard()).containsExactly(API);
+        assertThat(ranking(here).leftOutOfTheAccessControl()).containsExactly(API);
+        assertThat(ranking(here.keeping(kept(ADMIN, 50))).leftOutOfTheAccessControl())
+                .containsExactly(API);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {9, 10, 12})
-    void aGuardLeavesOutNoRouteOfAnotherPriority(int priority) {
-        assertThat(ranking(node1(LISTED, label("api", API, priority))).leftOutOfTheGuard())
+    void anAccessControlLeavesOutNoRouteOfAnotherPriority(int priority) {
+        assertThat(ranking(node1(LISTED, label("api", API, priority))).leftOutOfTheAccessControl())
                 .isEmpty();
     }
 
     @Test
-    void aGuardKeepsItsRequestsFromACatchAllAndFromARouterAtHome() {
+    void anAccessControlKeepsItsRequestsFromACatchAllAndFromARouterLocalOnly() {
         assertThat(ranking(node1(LISTED).catching(catchAll("PathPrefix(`/api`)", 11)))
-                        .leftOutOfTheGuard())
+                        .leftOutOfTheAccessControl())
                 .isEmpty();
-        assertThat(ranking(node1(LISTED).keeping(kept(API, 11))).leftOutOfTheGuard())
+        assertThat(ranking(node1(LISTED).keeping(kept(API, 11))).leftOutOfTheAccessControl())
                 .isEmpty();
     }
 
     @Test
-    void aHigherCopyDoesNotSwitchTheGuardOff() {
-        assertThat(ranking(node1(LISTED), node2(Offers.ranking(LISTED, 11))).leftOutOfTheGuard())
+    void aHigherCopyDoesNotSwitchTheAccessControlOff() {
+        assertThat(ranking(node1(LISTED), node2(TestRoutes.ranking(LISTED, 11))).leftOutOfTheAccessControl())
                 .isEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.at;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 
@@ -31,36 +31,36 @@ class RouterPrioritiesTest {
     private static final NodeName OTHER = new NodeName("node2");
 
     static List<FleetWideRoute> shared(Map<NodeName, NodeRoutes> words) {
-        return Offers.shared(words, NOW);
+        return TestRoutes.shared(words, NOW);
     }
 
     private static RouterPriorities here(NodeRoutes own) {
         return here(Map.of(HERE, own));
     }
 
-    private static RouterPriorities here(Map<NodeName, NodeRoutes> offers) {
-        FleetRoutersForHostName host = FleetRoutersForHostName.byHost(HERE, offers)
+    private static RouterPriorities here(Map<NodeName, NodeRoutes> routesByNode) {
+        FleetRoutersForHostName host = FleetRoutersForHostName.byHost(HERE, routesByNode)
                 .getOrDefault(new ClaimedHost(HOST), new FleetRoutersForHostName(Map.of(), Map.of(), List.of()));
         return RouterPriorities.of(HERE, EntryPointScheme.HTTPS, host);
     }
 
     @Test
     void aRouterThatANodeKeepsForItselfStandsAboveThoseThatSendItsClientsAway() {
-        List<FleetWideRoute> all = shared(Map.of(OTHER, at("10.8.0.2", Offers.ranking(route(HOST), 100))));
+        List<FleetWideRoute> all = shared(Map.of(OTHER, at("10.8.0.2", TestRoutes.ranking(route(HOST), 100))));
 
         assertThat(here(at("10.8.0.1")).below(all.getFirst())).isEqualTo(99);
-        assertThat(here(Offers.keeping(at("10.8.0.1"), HOST, "", 20)).below(all.getFirst()))
+        assertThat(here(TestRoutes.keeping(at("10.8.0.1"), HOST, "", 20)).below(all.getFirst()))
                 .isEqualTo(19);
     }
 
     @Test
-    void aListOfAddressesIsGuardedJustAboveItsLabel() {
-        NodeRoutes here = at("10.8.0.1", Offers.allowing(route(HOST), "10.8.0.0/24"));
+    void aListOfAddressesIsProtectedJustAboveItsLabel() {
+        NodeRoutes here = at("10.8.0.1", TestRoutes.allowing(route(HOST), "10.8.0.0/24"));
         FleetWideRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
                 .hasValue(new HopRouterSettings.Guard(
-                        Offers.priority(shop.route()) + 1,
+                        TestRoutes.priority(shop.route()) + 1,
                         new ClientIpRequirements(List.of("10.8.0.0/24"), false, false),
                         List.of()));
         assertThat(here(at("10.8.0.1", route(HOST))).guard(shop)).isEmpty();
@@ -71,7 +71,7 @@ class RouterPrioritiesTest {
         NodeRoutes here = at("10.8.0.1", route(HOST));
         List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
         FleetWideRoute shop = all.getFirst();
-        int label = Offers.priority(shop.route());
+        int label = TestRoutes.priority(shop.route());
 
         assertThat(here(here).below(shop)).isEqualTo(label - 1);
         assertThat(here(here).above(shop)).hasValue(label + 1);
@@ -84,7 +84,7 @@ class RouterPrioritiesTest {
         List<FleetWideRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
         assertThat(here(here).above(all.getFirst()))
-                .hasValue(Offers.priority(all.getFirst().route()) + 1);
+                .hasValue(TestRoutes.priority(all.getFirst().route()) + 1);
     }
 
     @Test
@@ -96,10 +96,10 @@ class RouterPrioritiesTest {
     }
 
     @Test
-    void aRouterAtHomeForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
+    void aRouterLocalOnlyForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
         String admin = "Host(`" + HOST + "`) && PathPrefix(`/admin`)";
         NodeRoutes there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
-        NodeRoutes own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
+        NodeRoutes own = TestRoutes.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
 
         assertThat(here(own).below(shared(Map.of(OTHER, there)).getFirst())).isEqualTo(99);
     }
@@ -113,15 +113,15 @@ class RouterPrioritiesTest {
             String rule = "Host(`" + HOST + "`) && PathPrefix(`/" + priority + "`)";
             routes.get(index++ % 2 == 0 ? OTHER : HERE).add(route(HOST, rule, "r" + priority, 80, NOW, priority));
         }
-        Map<NodeName, NodeRoutes> offers = Map.of(
+        Map<NodeName, NodeRoutes> routesByNode = Map.of(
                 HERE, at("10.8.0.1", routes.get(HERE).toArray(NodeRoute[]::new)),
                 OTHER, at("10.8.0.2", routes.get(OTHER).toArray(NodeRoute[]::new)));
 
-        List<Integer> asOnOneHost = shared(offers).stream()
-                .sorted(Comparator.comparingInt(route -> Offers.priority(route.route())))
+        List<Integer> asOnOneHost = shared(routesByNode).stream()
+                .sorted(Comparator.comparingInt(route -> TestRoutes.priority(route.route())))
                 .map(route -> route.owners().containsKey(HERE)
-                        ? Offers.priority(route.route())
-                        : here(offers).below(route))
+                        ? TestRoutes.priority(route.route())
+                        : here(routesByNode).below(route))
                 .toList();
 
         assertThat(asOnOneHost).isSorted().doesNotHaveDuplicates();

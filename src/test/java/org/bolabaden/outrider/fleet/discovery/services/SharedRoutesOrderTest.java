@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.fleet;
@@ -17,7 +17,7 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 /** The names and the order of shared routes, and which nodes count as their rivals. */
 class SharedRoutesOrderTest {
     private static final NodeRoute PAGES = label("pages", WHOLE, 10);
-    private static final NodeRoute LATE = Offers.since(label("late", WHOLE, 10), NOW);
+    private static final NodeRoute LATE = TestRoutes.since(label("late", WHOLE, 10), NOW);
 
     private static List<FleetWideRoute> shared(Report... reports) {
-        return Offers.shared(fleet(reports), NOW);
+        return TestRoutes.shared(fleet(reports), NOW);
     }
 
     private static List<NodeName> ownersIfNode2IsOlder(CopyPolicy copyPolicy) {
-        return shared(node1(Offers.since(PAGES, NOW).with(copyPolicy)), node2(PAGES.with(copyPolicy)))
+        return shared(node1(TestRoutes.since(PAGES, NOW).with(copyPolicy)), node2(PAGES.with(copyPolicy)))
                 .getFirst()
                 .nodes();
     }
@@ -45,21 +45,21 @@ class SharedRoutesOrderTest {
 
     @Test
     void routesAreSortedByNameWhateverTheirAge() {
-        assertThat(shared(node1(PAGES, Offers.since(Offers.route("blog.example.org"), NOW))))
+        assertThat(shared(node1(PAGES, TestRoutes.since(TestRoutes.route("blog.example.org"), NOW))))
                 .extracting(route -> route.name().value())
                 .containsExactly("blog.example.org", SHOP);
     }
 
     @Test
     void aNewRouteForAllOfTheHostRenamesNoService() {
-        assertThat(shared(node1(Offers.ranking(LATE, 20)), node2(PAGES)))
+        assertThat(shared(node1(TestRoutes.ranking(LATE, 20)), node2(PAGES)))
                 .extracting(route -> route.name() + " on " + route.nodes().getFirst())
                 .containsExactly(SHOP + " on node2", SHOP + "_late on node1");
     }
 
     @Test
     void aNodeContestsOnlyTheRouteThatItLostTheNameTo() {
-        assertThat(shared(node1(PAGES), node2(LATE), node3(Offers.since(label("notice", WHOLE, 20), NOW))))
+        assertThat(shared(node1(PAGES), node2(LATE), node3(TestRoutes.since(label("notice", WHOLE, 20), NOW))))
                 .extracting(FleetWideRoute::contesting)
                 .containsExactly(List.of(OTHER), List.of());
     }
@@ -68,7 +68,7 @@ class SharedRoutesOrderTest {
     void aDeadNodeDoesNotContestTheContainerThatReplacedIt() {
         AbsentNodes dead = new AbsentNodes(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
 
-        assertThat(Offers.shared(fleet(node1(LATE), node2(PAGES)), dead, NOW))
+        assertThat(TestRoutes.shared(fleet(node1(LATE), node2(PAGES)), dead, NOW))
                 .singleElement()
                 .satisfies(route -> {
                     assertThat(route.nodes()).containsExactly(HERE);

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.HERE;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.HERE;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.OTHER;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,8 +30,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReportJson;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.HomeRouter;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.discovery.routes.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
@@ -51,8 +51,8 @@ public final class SharedServicesFixture {
 
     /** The report of one node. */
     public record Report(NodeName node, NodeRoutes routes) {
-        public Report keeping(HomeRouter... routers) {
-            return with(List.of(routers), routes.facts());
+        public Report keeping(UnsharedRouter... routers) {
+            return with(List.of(routers), routes.capabilities());
         }
 
         public Report catching(WildcardRouter... routers) {
@@ -81,13 +81,13 @@ public final class SharedServicesFixture {
             return new Report(node, routes.with(PassthroughReportJson.read(passed)));
         }
 
-        private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
+        private Report with(List<WildcardRouter> wildcards, NodeLinkReport links) {
             return with(
-                    routes.home(),
-                    Optional.of(new TraefikCapabilities(true, true, false, wide, List.of(), Map.of(), links)));
+                    routes.localOnly(),
+                    Optional.of(new TraefikCapabilities(true, true, false, wildcards, List.of(), Map.of(), links)));
         }
 
-        private Report with(List<HomeRouter> home, Optional<TraefikCapabilities> facts) {
+        private Report with(List<UnsharedRouter> localOnly, Optional<TraefikCapabilities> capabilities) {
             return new Report(
                     node,
                     new NodeRoutes(
@@ -96,23 +96,23 @@ public final class SharedServicesFixture {
                             routes.entryPoints(),
                             routes.routes(),
                             routes.closed(),
-                            home,
+                            localOnly,
                             routes.readTimeout(),
-                            facts,
-                            routes.passed()));
+                            capabilities,
+                            routes.passthrough()));
         }
     }
 
     public static Report node1(NodeRoute... routes) {
-        return new Report(HERE, Offers.at("10.8.0.1", routes));
+        return new Report(HERE, TestRoutes.at("10.8.0.1", routes));
     }
 
     public static Report node2(NodeRoute... routes) {
-        return new Report(OTHER, Offers.at("10.8.0.2", routes));
+        return new Report(OTHER, TestRoutes.at("10.8.0.2", routes));
     }
 
     public static Report node3(NodeRoute... routes) {
-        return new Report(THIRD, Offers.at("10.8.0.3", routes));
+        return new Report(THIRD, TestRoutes.at("10.8.0.3", routes));
     }
 
     static Map<NodeName, NodeRoutes> fleet(Report... reports) {
@@ -121,7 +121,7 @@ public final class SharedServicesFixture {
 
     /** A route over HTTPS that has been there for an hour. */
     public static NodeRoute label(String router, String rule, int priority) {
-        return Offers.route(SHOP, rule, router, 80, NOW.minusSeconds(3600), priority);
+        return TestRoutes.route(SHOP, rule, router, 80, NOW.minusSeconds(3600), priority);
     }
 
     /** The same route over HTTP alone. */
@@ -134,7 +134,7 @@ public final class SharedServicesFixture {
                 route.host(),
                 route.whole(),
                 route.path(),
-                route.guard(),
+                route.auth(),
                 route.http2(),
                 route.sticky(),
                 Map.of(
@@ -145,17 +145,17 @@ public final class SharedServicesFixture {
     }
 
     /** The same route behind access control that must see the client's address. */
-    public static NodeRoute guarded(NodeRoute route, String cause) {
-        return Offers.needing(route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
+    public static NodeRoute restricted(NodeRoute route, String cause) {
+        return TestRoutes.needing(route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays local. */
-    public static HomeRouter kept(String rule, int priority) {
+    public static UnsharedRouter kept(String rule, int priority) {
         return kept(rule, priority, EntryPointScheme.HTTPS);
     }
 
-    public static HomeRouter kept(String rule, int priority, EntryPointScheme scheme) {
-        return new HomeRouter(new ClaimedHost(SHOP), priority, rule, Set.of(scheme));
+    public static UnsharedRouter kept(String rule, int priority, EntryPointScheme scheme) {
+        return new UnsharedRouter(new ClaimedHost(SHOP), priority, rule, Set.of(scheme));
     }
 
     /** A router for HTTPS that takes every request for every host. */
@@ -187,7 +187,8 @@ public final class SharedServicesFixture {
 
     public static ConfigWithDiscoveredServices state(
             Configuration configured, DiscoveredServicesMergeResult.Input input) {
-        HopChoices choices = HopChoices.of(configured.settings(), configured.registry(), input.offers(), input.hops());
+        HopChoices choices =
+                HopChoices.of(configured.settings(), configured.registry(), input.routesByNode(), input.hops());
         return ConfigWithDiscoveredServices.of(
                 configured,
                 input,
@@ -199,15 +200,15 @@ public final class SharedServicesFixture {
 
     /** Takes the steps of the routing decision that concern Traefik's labels. */
     public static DiscoveredServicesMergeResult shared(
-            NodeSettings settings, Registry files, DiscoveredServicesMergeResult.Input input, Instant now) {
-        HopChoices choices = HopChoices.of(settings, files, input.offers(), input.hops());
-        HostNameOwners owners = Offers.owners(files, choices.offers(), Map.of(), input.nodes(), now);
-        FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), files);
+            NodeSettings settings, Registry registry, DiscoveredServicesMergeResult.Input input, Instant now) {
+        HopChoices choices = HopChoices.of(settings, registry, input.routesByNode(), input.hops());
+        HostNameOwners owners = TestRoutes.owners(registry, choices.routesByNode(), Map.of(), input.nodes(), now);
+        FleetWideRoutes routes = FleetWideRoutes.of(owners.routes(), owners.ownership(), registry);
         return DiscoveredServicesMergeResult.of(
                 settings,
-                files,
+                registry,
                 input,
                 choices,
-                new RouteServices(settings, files, input, choices, routes, Optional.empty()));
+                new RouteServices(settings, registry, input, choices, routes, Optional.empty()));
     }
 }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which copies on node1 may share their clients with a copy on node2. */
 class SpilloverRoutesTest {
-    private static final NodeRoute ROUTE = Offers.route(SHOP);
-    private static final TraefikCapabilities.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
+    private static final NodeRoute ROUTE = TestRoutes.route(SHOP);
+    private static final TraefikCapabilities.OfEntryPoint BY_PROXY = TestRoutes.entryPoint(HopChoicesFleet.NODES);
     private static final TraefikCapabilities.OfEntryPoint BY_HEADERS =
             new TraefikCapabilities.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
@@ -40,7 +40,7 @@ class SpilloverRoutesTest {
     private boolean provenHere = true;
     private boolean remembers;
 
-    private HopConfig forwarding(NodeRoute own, NodeRoute copy) throws ConfigurationException {
+    private HopConfig hopConfig(NodeRoute own, NodeRoute copy) throws ConfigurationException {
         HopChoicesFleet fleet = new HopChoicesFleet();
         fleet.has(1, here, own);
         fleet.has(2, there, copy);
@@ -55,21 +55,25 @@ class SpilloverRoutesTest {
         RouteContainer container =
                 new RouteContainer(RouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
         DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
-                fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", AbsentNodes.ALL_ALIVE);
+                fleet.routesByNode,
+                Map.of(own.key(), container),
+                fleet.choices().probes(),
+                "",
+                AbsentNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(
                         configDirectory.settings(),
                         configDirectory.registry(configDirectory.settings()),
                         input,
-                        Offers.NOW)
+                        TestRoutes.NOW)
                 .registry()
                 .hopConfig();
     }
 
     private boolean shares(NodeRoute own, NodeRoute copy) throws ConfigurationException {
-        return !forwarding(own, copy).waysBack().isEmpty();
+        return !hopConfig(own, copy).returnPaths().isEmpty();
     }
 
-    private static NodeRoute with(AuthMiddlewarePresence guard, boolean sticky) {
+    private static NodeRoute with(AuthMiddlewarePresence accessControl, boolean sticky) {
         return new NodeRoute(
                 ROUTE.router(),
                 ROUTE.service(),
@@ -78,7 +82,7 @@ class SpilloverRoutesTest {
                 ROUTE.host(),
                 true,
                 ROUTE.path(),
-                guard,
+                accessControl,
                 false,
                 sticky,
                 ROUTE.variants(),
@@ -88,9 +92,9 @@ class SpilloverRoutesTest {
 
     @Test
     void aCopyOfAPoolHasAWayBackWithoutAnyChangeOfHaproxysFile() throws Exception {
-        HopConfig hopConfig = forwarding(ROUTE, ROUTE);
+        HopConfig hopConfig = hopConfig(ROUTE, ROUTE);
 
-        assertThat(hopConfig.wayBack(new ServiceName(SHOP), EntryPointScheme.HTTPS))
+        assertThat(hopConfig.returnPath(new ServiceName(SHOP), EntryPointScheme.HTTPS))
                 .hasValueSatisfying(own -> assertThat(own.address()).hasToString("10.8.0.1:443"));
         assertThat(hopConfig.listener().orElseThrow().ownTargets()).isEmpty();
     }
@@ -110,7 +114,7 @@ class SpilloverRoutesTest {
     }
 
     @Test
-    void noGuardBecomesEasier() throws Exception {
+    void noAccessControlBecomesEasier() throws Exception {
         NodeRoute login = with(AuthMiddlewarePresence.LOGIN, false);
 
         assertThat(shares(login, login)).isTrue();
@@ -122,17 +126,17 @@ class SpilloverRoutesTest {
 
     @Test
     void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheClientsAddress() throws Exception {
-        NodeRoute judging = Offers.needing(
+        NodeRoute judging = TestRoutes.needing(
                 ROUTE, HeaderHopRequirements.of(HeaderHopRequirements.Level.FORWARDED, "a login", false));
         here = BY_HEADERS;
         there = BY_HEADERS;
 
         assertThat(shares(ROUTE, ROUTE)).isTrue();
         assertThat(shares(judging, judging)).isFalse();
-        there = Offers.entryPoint();
+        there = TestRoutes.entryPoint();
         assertThat(shares(ROUTE, ROUTE)).isFalse();
         there = BY_HEADERS;
-        here = Offers.entryPoint();
+        here = TestRoutes.entryPoint();
         assertThat(shares(ROUTE, ROUTE)).isFalse();
     }
 }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.routes.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,17 +9,22 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.junit.jupiter.api.Test;
 
 /** The operator is told once when a name becomes a pool. */
 class UndeclaredPoolWarningsTest {
-    private static final NodeRoute LEDGER = Offers.route("ledger.example.org");
+    private static final NodeRoute LEDGER = TestRoutes.route("ledger.example.org");
     private static final UndeclaredPoolWarnings.Present POOL = beside(LEDGER);
 
     private static UndeclaredPoolWarnings.Present beside(NodeRoute... second) {
-        return ofTraefik(Offers.shared(
-                Map.of(Offers.HERE, Offers.at("10.8.0.1", LEDGER), Offers.OTHER, Offers.at("10.8.0.2", second)), NOW));
+        return ofTraefik(TestRoutes.shared(
+                Map.of(
+                        TestRoutes.HERE,
+                        TestRoutes.at("10.8.0.1", LEDGER),
+                        TestRoutes.OTHER,
+                        TestRoutes.at("10.8.0.2", second)),
+                NOW));
     }
 
     private static UndeclaredPoolWarnings.Present ofTraefik(List<FleetWideRoute> routes) {
@@ -27,7 +32,7 @@ class UndeclaredPoolWarningsTest {
     }
 
     @Test
-    void aSecondCopyIsToldOnceAndItsRestartIsNoNews() {
+    void aSecondCopyIsToldOnceAndItsRestartIsNotReported() {
         UndeclaredPoolWarnings single = new UndeclaredPoolWarnings(Map.of()).after(beside(), NOW);
 
         assertThat(single.events(POOL)).singleElement().asString().contains("node1, node2", "outrider.copies=single");
@@ -44,42 +49,48 @@ class UndeclaredPoolWarningsTest {
 
     @Test
     void aCopyWhoseNodeLacksItsContainerMakesNoPoolThoughItsRouteStillCounts() {
-        List<FleetWideRoute> routes = Offers.shared(
-                Map.of(Offers.HERE, Offers.at("10.8.0.1", LEDGER), Offers.OTHER, Offers.at("10.8.0.2", LEDGER)), NOW);
+        List<FleetWideRoute> routes = TestRoutes.shared(
+                Map.of(
+                        TestRoutes.HERE,
+                        TestRoutes.at("10.8.0.1", LEDGER),
+                        TestRoutes.OTHER,
+                        TestRoutes.at("10.8.0.2", LEDGER)),
+                NOW);
 
-        UndeclaredPoolWarnings.Present moved =
-                UndeclaredPoolWarnings.Present.of(routes, (node, _) -> node.equals(Offers.HERE), Set.of(), List.of());
+        UndeclaredPoolWarnings.Present moved = UndeclaredPoolWarnings.Present.of(
+                routes, (node, _) -> node.equals(TestRoutes.HERE), Set.of(), List.of());
 
         assertThat(moved.pools()).isEmpty();
     }
 
     @Test
     void statusNamesThePoolForADay() {
-        UndeclaredPoolWarnings told = new UndeclaredPoolWarnings(Map.of()).after(POOL, NOW);
+        UndeclaredPoolWarnings reported = new UndeclaredPoolWarnings(Map.of()).after(POOL, NOW);
 
-        assertThat(told.note(POOL, NOW).orElseThrow().title())
+        assertThat(reported.note(POOL, NOW).orElseThrow().title())
                 .isEqualTo("ledger.example.org is now load-balanced across nodes");
-        assertThat(told.note(POOL, NOW.plusSeconds(60)).orElseThrow().since()).isEqualTo(NOW);
-        assertThat(told.note(POOL, NOW.plus(Duration.ofDays(1)))).isEmpty();
+        assertThat(reported.note(POOL, NOW.plusSeconds(60)).orElseThrow().since())
+                .isEqualTo(NOW);
+        assertThat(reported.note(POOL, NOW.plus(Duration.ofDays(1)))).isEmpty();
     }
 
     @Test
     void statusNamesTheLatestOfSeveralPools() {
-        NodeRoute blog = Offers.route("blog.example.org");
-        UndeclaredPoolWarnings.Present both = ofTraefik(Offers.shared(
+        NodeRoute blog = TestRoutes.route("blog.example.org");
+        UndeclaredPoolWarnings.Present both = ofTraefik(TestRoutes.shared(
                 Map.of(
-                        Offers.HERE, Offers.at("10.8.0.1", blog, LEDGER),
-                        Offers.OTHER, Offers.at("10.8.0.2", blog, LEDGER)),
+                        TestRoutes.HERE, TestRoutes.at("10.8.0.1", blog, LEDGER),
+                        TestRoutes.OTHER, TestRoutes.at("10.8.0.2", blog, LEDGER)),
                 NOW));
-        UndeclaredPoolWarnings told =
+        UndeclaredPoolWarnings reported =
                 new UndeclaredPoolWarnings(Map.of("blog.example.org", NOW.minusSeconds(60))).after(both, NOW);
 
-        assertThat(told.note(both, NOW).orElseThrow().title())
+        assertThat(reported.note(both, NOW).orElseThrow().title())
                 .isEqualTo("ledger.example.org and 1 more are now load-balanced across nodes");
     }
 
     @Test
-    void aPoolThatALabelAsksForIsNoNews() {
+    void aPoolThatALabelAsksForIsNotReported() {
         assertThat(new UndeclaredPoolWarnings(Map.of()).events(beside(LEDGER.with(CopyPolicy.POOL))))
                 .isEmpty();
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ContainerConflictResolverTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Map<NodeName, List<PublishedPortService>> offers = new TreeMap<>();
+    private final Map<NodeName, List<PublishedPortService>> published = new TreeMap<>();
     private final AbsentNodes nodes = AbsentNodes.ALL_ALIVE;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -40,21 +40,21 @@ class ContainerConflictResolverTest {
     private void runs(String node, String... containers) throws IOException {
         now = now.plusSeconds(60);
         NodeName name = new NodeName(node);
-        ArrayNode told = JSON.createArrayNode();
+        ArrayNode reported = JSON.createArrayNode();
         PublishedServicesJson.write(
-                SimulatedDecisions.offered(
-                        offers.getOrDefault(name, List.of()),
+                SimulatedDecisions.shared(
+                        published.getOrDefault(name, List.of()),
                         OutriderLabels.read(ContainerListParser.read(
                                 JSON.readTree(Stream.of(containers).collect(Collectors.joining(",", "[", "]"))))),
                         now),
-                told);
-        offers.put(name, PublishedServicesJson.read(told));
+                reported);
+        published.put(name, PublishedServicesJson.read(reported));
     }
 
     private List<String> services() {
         return new ContainerServiceRegistrar(
                         Registry.EMPTY, new NodeName("node3"), Registry.EMPTY.nodes(), Set.of(), Set.of())
-                .with(Contests.of(Registry.EMPTY, offers, nodes)).services().values().stream()
+                .with(Contests.of(Registry.EMPTY, published, nodes)).services().values().stream()
                         .map(service -> service.port().orElseThrow() + " " + service.backends())
                         .toList();
     }
@@ -75,7 +75,7 @@ class ContainerConflictResolverTest {
         runs("node1", db("blog", "5432", 15432));
 
         assertThat(services()).containsExactly("5432 [db/node2:15432]");
-        assertThat(Contests.of(Registry.EMPTY, offers, nodes).refused())
+        assertThat(Contests.of(Registry.EMPTY, published, nodes).refused())
                 .singleElement()
                 .asString()
                 .contains("db of the project blog on node1", "db of the project shop on node2 already uses that port");
@@ -95,7 +95,7 @@ class ContainerConflictResolverTest {
     }
 
     private List<String> titles(Set<Integer> bound) {
-        return Contests.of(Registry.EMPTY, offers, nodes).takenPorts(bound).stream()
+        return Contests.of(Registry.EMPTY, published, nodes).takenPorts(bound).stream()
                 .map(taken -> taken.cause(now).title())
                 .toList();
     }
@@ -105,7 +105,7 @@ class ContainerConflictResolverTest {
         runs("node1", db("shop", "5432", 15432));
         runs("node2", db("shop", "5432", 15432));
 
-        assertThat(Contests.of(Registry.EMPTY, offers, nodes).unaskedPools())
+        assertThat(Contests.of(Registry.EMPTY, published, nodes).undeclaredPools())
                 .singleElement()
                 .satisfies(pool -> {
                     assertThat(pool.description()).isEqualTo("the copies on node1, node2 share the traffic of db");
@@ -117,12 +117,14 @@ class ContainerConflictResolverTest {
                 db("shop", "5432", 15432)
                         .replace("\"outrider.tcp", "\"outrider.copies\": \"one-at-a-time\", \"outrider.tcp"));
 
-        assertThat(Contests.of(Registry.EMPTY, offers, nodes).unaskedPools()).isEmpty();
+        assertThat(Contests.of(Registry.EMPTY, published, nodes).undeclaredPools())
+                .isEmpty();
 
         runs("node1");
         runs("node2", db("shop", "5432", 15432));
 
-        assertThat(Contests.of(Registry.EMPTY, offers, nodes).unaskedPools()).isEmpty();
+        assertThat(Contests.of(Registry.EMPTY, published, nodes).undeclaredPools())
+                .isEmpty();
     }
 
     @Test
@@ -137,7 +139,7 @@ class ContainerConflictResolverTest {
 
     @Test
     void aNodeOfAnEarlierReleaseStaysInThePool() throws IOException {
-        offers.put(
+        published.put(
                 new NodeName("node1"),
                 PublishedServicesJson.read(JSON.readTree(
                         "[{\"section\": \"tcp\", \"name\": \"db\", \"port\": 5432, \"published\": 15432}]")));

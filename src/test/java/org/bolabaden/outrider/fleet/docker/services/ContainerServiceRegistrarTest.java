@@ -67,7 +67,7 @@ class ContainerServiceRegistrarTest {
     @Test
     void theSamePortOnTwoNodesIsAPool() throws Exception {
         List<PublishedPortService> cache =
-                labelled("outrider.tcp", "6379", port(6379, 16379, "")).offers();
+                labelled("outrider.tcp", "6379", port(6379, 16379, "")).published();
 
         Service service = merged(Map.of(ONE, cache, TWO, cache))
                 .service(new ServiceName("cache"))
@@ -87,10 +87,10 @@ class ContainerServiceRegistrarTest {
         Port port = port(6379, 16379, "");
         ArrayNode report = JsonNodeFactory.instance.arrayNode();
         PublishedServicesJson.write(
-                labelled("outrider.tcp.public", "6379", port).offers(), report);
+                labelled("outrider.tcp.public", "6379", port).published(), report);
 
-        Service service = merged(
-                        Map.of(ONE, labelled(ownLabel, "6379", port).offers(), TWO, PublishedServicesJson.read(report)))
+        Service service = merged(Map.of(
+                        ONE, labelled(ownLabel, "6379", port).published(), TWO, PublishedServicesJson.read(report)))
                 .service(new ServiceName("cache"))
                 .orElseThrow();
 
@@ -104,7 +104,7 @@ class ContainerServiceRegistrarTest {
             1883,8883 | 8883 | mqtt-1883 false, mqtt-8883 true
             1883      | true | mqtt false
             """)
-    void besideOutriderTcpOnlyTheNamedPortIsPublic(String privately, String publicly, String offers) {
+    void besideOutriderTcpOnlyTheNamedPortIsPublic(String privately, String publicly, String label) {
         Container broker = new Container(
                 "mqtt",
                 "home-mqtt-1",
@@ -114,16 +114,16 @@ class ContainerServiceRegistrarTest {
                 false,
                 Optional.empty());
 
-        assertThat(OutriderLabels.read(List.of(broker)).offers())
+        assertThat(OutriderLabels.read(List.of(broker)).published())
                 .map(published -> published.name() + " " + published.publicPort())
-                .containsExactly(offers.split(", "));
+                .containsExactly(label.split(", "));
     }
 
     @Test
     void ifOneCopySaysOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
         Port port = port(6379, 16379, "");
         PublishedPortService younger =
-                labelled("outrider.tcp", "6379", port).offers().getFirst().since(Instant.EPOCH.plusSeconds(60));
+                labelled("outrider.tcp", "6379", port).published().getFirst().since(Instant.EPOCH.plusSeconds(60));
         ArrayNode report = JsonNodeFactory.instance.arrayNode();
         PublishedServicesJson.write(
                 OutriderLabels.read(List.of(new Container(
@@ -134,7 +134,7 @@ class ContainerServiceRegistrarTest {
                                 List.of(port),
                                 false,
                                 Optional.empty())))
-                        .offers(),
+                        .published(),
                 report);
 
         Service service = merged(Map.of(ONE, List.of(younger), TWO, PublishedServicesJson.read(report)))
@@ -152,8 +152,8 @@ class ContainerServiceRegistrarTest {
         "one-at-a-time, ONE_AT_A_TIME, 1, 0",
         "pool, POOL, 1, 0"
     })
-    void theWordForCopiesHoldsForAllThatAContainerServesAndAnUnknownOneKeepsItAtHome(
-            String word, CopyPolicy meant, int offers, int refused) {
+    void theWordForCopiesHoldsForAllThatAContainerServesAndAnUnknownOneKeepsItLocalOnly(
+            String word, CopyPolicy meant, int published, int refused) {
         Map<String, String> labels = Map.of(
                 "outrider.copies", word,
                 "outrider.tcp", "6379",
@@ -164,15 +164,15 @@ class ContainerServiceRegistrarTest {
                 "cache", "cache", "redis", labels, List.of(port(6379, 16379, "")), false, Optional.empty())));
 
         assertThat(own.routers()).isEqualTo(Map.of("ui.example.org", meant, "db.example.org", meant));
-        assertThat(own.offers()).hasSize(offers);
-        assertThat(own.home()).hasSize(refused);
+        assertThat(own.published()).hasSize(published);
+        assertThat(own.notReached()).hasSize(refused);
     }
 
     /** HAProxy would refuse all of a file that has a port which another program holds. */
     @Test
     void aPortThatIsTakenOnThisNodeIsNotBoundThere() throws Exception {
         List<PublishedPortService> cache =
-                labelled("outrider.tcp", "16379:6379", port(6379, 26379, "")).offers();
+                labelled("outrider.tcp", "16379:6379", port(6379, 26379, "")).published();
 
         Service service =
                 merged(Map.of(TWO, cache)).service(new ServiceName("cache")).orElseThrow();
@@ -198,7 +198,7 @@ class ContainerServiceRegistrarTest {
     void aHostNameIsServedAtThePublishedPort() throws Exception {
         List<PublishedPortService> shop = labelled(
                         "outrider.http", "Shop.example.org", port(9000, 0, ""), port(80, 8080, "10.8.0.1"))
-                .offers();
+                .published();
 
         Service service = merged(Map.of(TWO, shop))
                 .service(new ServiceName("shop.example.org"))
@@ -210,15 +210,16 @@ class ContainerServiceRegistrarTest {
 
     @Test
     void whatNobodyReachesIsSaidWithTheRemedy() {
-        assertThat(labelled("outrider.tcp", "6379", port(6379, 6379, "")).home())
+        assertThat(labelled("outrider.tcp", "6379", port(6379, 6379, "")).notReached())
                 .singleElement()
-                .satisfies(home -> assertThat(home.reason()).contains("expected another published port"));
+                .satisfies(notReached -> assertThat(notReached.reason()).contains("expected another published port"));
         assertThat(labelled("outrider.tcp", "6379", port(6379, 16379, "127.0.0.1"))
-                        .home())
+                        .notReached())
                 .hasSize(1);
-        assertThat(labelled("outrider.tcp", "redis", port(6379, 16379, "")).home())
+        assertThat(labelled("outrider.tcp", "redis", port(6379, 16379, "")).notReached())
                 .hasSize(1);
-        assertThat(labelled("outrider.http", "shop", port(80, 8080, "")).home()).hasSize(1);
+        assertThat(labelled("outrider.http", "shop", port(80, 8080, "")).notReached())
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -226,10 +227,12 @@ class ContainerServiceRegistrarTest {
     void aPortThatTheNodesCannotUseGetsTheLineThatPublishesIt(
             int inside, int published, String address, int suggested) {
         assertThat(labelled("outrider.tcp", String.valueOf(inside), port(inside, published, address))
-                        .home())
+                        .notReached())
                 .singleElement()
-                .satisfies(home -> assertThat(
-                                home.fault(ONE, Optional.of("10.8.0.1")).fault().next())
+                .satisfies(notReached -> assertThat(notReached
+                                .fault(ONE, Optional.of("10.8.0.1"))
+                                .fault()
+                                .next())
                         .contains("ports: [\"10.8.0.1:%d:%d\"]".formatted(suggested, inside)));
     }
 
@@ -246,7 +249,7 @@ class ContainerServiceRegistrarTest {
                 Optional.empty(),
                 Container.Health.RESTARTING);
 
-        assertThat(OutriderLabels.read(List.of(restarting)).home()).isEmpty();
+        assertThat(OutriderLabels.read(List.of(restarting)).notReached()).isEmpty();
     }
 
     @Test
@@ -263,7 +266,7 @@ class ContainerServiceRegistrarTest {
                 false,
                 Optional.empty())));
 
-        assertThat(own.offers()).isEmpty();
+        assertThat(own.published()).isEmpty();
         assertThat(Contests.withheld(own)).containsExactly("dozzle.example.org");
     }
 

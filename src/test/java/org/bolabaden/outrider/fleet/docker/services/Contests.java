@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.Offers;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
@@ -20,11 +20,12 @@ final class Contests {
     private Contests() {}
 
     static ContainerConflictResolver of(
-            Registry files, Map<NodeName, List<PublishedPortService>> offers, AbsentNodes nodes) {
+            Registry registry, Map<NodeName, List<PublishedPortService>> published, AbsentNodes nodes) {
         return ContainerConflictResolver.of(
-                files,
-                offers,
-                Offers.owners(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
+                registry,
+                published,
+                TestRoutes.owners(registry, Map.of(), published, nodes, Instant.EPOCH)
+                        .ownership(),
                 HolderOutcome.NONE);
     }
 
@@ -35,7 +36,7 @@ final class Contests {
                 .collect(Collectors.toSet());
     }
 
-    static Registry served(ContainerServiceRegistrar services, Map<NodeName, List<PublishedPortService>> offers) {
-        return services.with(of(services.registry(), offers, AbsentNodes.ALL_ALIVE));
+    static Registry served(ContainerServiceRegistrar services, Map<NodeName, List<PublishedPortService>> published) {
+        return services.with(of(services.registry(), published, AbsentNodes.ALL_ALIVE));
     }
 }

@@ -60,8 +60,8 @@ class OddLabelsTest {
     void aContainerThatIsCalledUnderscoreCacheIsListedWithTheRemedy() {
         LocalPublishedServices read = beside(container("_cache", "outrider.tcp", "6380:80", 9002));
 
-        assertThat(read.offers()).extracting(PublishedPortService::name).containsExactly("good");
-        assertThat(read.home()).singleElement().asString().contains("_cache", "begins with a letter or a digit");
+        assertThat(read.published()).extracting(PublishedPortService::name).containsExactly("good");
+        assertThat(read.notReached()).singleElement().asString().contains("_cache", "begins with a letter or a digit");
     }
 
     private static String text(Random random, String... parts) {
@@ -199,22 +199,22 @@ class OddLabelsTest {
                         List.of(new Container.Port(80, 9001, "", false)),
                         false,
                         Optional.empty())))
-                .offers();
+                .published();
         Registry before = Contests.served(services, Map.of(NODE, good));
         int added = 0;
         for (int seed = 1; seed <= ROUNDS; seed++) {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
             ArrayNode list = JSON.createArrayNode();
             Stream.generate(() -> odd(random)).limit(6).forEach(list::add);
-            ArrayNode told = JSON.createArrayNode();
+            ArrayNode reported = JSON.createArrayNode();
             PublishedServicesJson.write(
-                    OutriderLabels.read(ContainerListParser.read(list)).offers().stream()
+                    OutriderLabels.read(ContainerListParser.read(list)).published().stream()
                             .map(one -> one.since(Instant.ofEpochSecond(1)))
                             .toList(),
-                    told);
+                    reported);
 
             Registry after = Contests.served(
-                    services, Map.of(NODE, good, new NodeName("node2"), PublishedServicesJson.read(told)));
+                    services, Map.of(NODE, good, new NodeName("node2"), PublishedServicesJson.read(reported)));
 
             assertThat(after.services()).as("%s", list).containsAllEntriesOf(before.services());
             assertThat(after.backends()).as("%s", list).extracting(Backend::id).doesNotHaveDuplicates();

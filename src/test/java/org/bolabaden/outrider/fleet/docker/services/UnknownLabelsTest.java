@@ -49,12 +49,12 @@ class UnknownLabelsTest {
         "Outrider.http.password, mellow-otter",
         "outrider.enable, off"
     })
-    void aPlantedLabelKeepsItsContainerAtHome(String label, String value) {
+    void aPlantedLabelKeepsItsContainerLocalOnly(String label, String value) {
         LocalPublishedServices read = shop(label, value);
 
-        assertThat(read.offers()).isEmpty();
+        assertThat(read.published()).isEmpty();
         assertThat(Contests.withheld(read)).containsExactly("admin.example.org");
-        assertThat(read.home())
+        assertThat(read.notReached())
                 .singleElement()
                 .satisfies(one -> assertThat(one.label()).isEqualTo(label));
     }
@@ -62,7 +62,7 @@ class UnknownLabelsTest {
     @ParameterizedTest
     @CsvSource({"outrider.tccp, true", "outrider.htp, true", "outrider.tcp.pubic, true", "outrider.allow, false"})
     void aMisspeltLabelThatWouldPublishIsAnOutage(String label, boolean outage) {
-        assertThat(shop(label, "80").home())
+        assertThat(shop(label, "80").notReached())
                 .singleElement()
                 .extracting(one -> one.fault(new NodeName("node1"), Optional.empty())
                         .fault()
@@ -75,24 +75,24 @@ class UnknownLabelsTest {
     void aMisspeltPrefixIsNamedAndTheOtherLabelsStillCount(String label, String meant) {
         LocalPublishedServices read = shop(label, "80");
 
-        assertThat(read.offers()).isNotEmpty();
-        assertThat(read.home()).singleElement().asString().contains(label, "expected " + meant);
+        assertThat(read.published()).isNotEmpty();
+        assertThat(read.notReached()).singleElement().asString().contains(label, "expected " + meant);
     }
 
     @ParameterizedTest
     @CsvSource({"outrider.enable, True", "monitor.tcp, 80", "com.example.outrider.note, x"})
     void otherLabelsChangeNothing(String label, String value) {
-        assertThat(shop(label, value).offers()).hasSize(2);
+        assertThat(shop(label, value).published()).hasSize(2);
     }
 
     @Test
-    void aContainerThatAnotherNodeOffersWithAPlantedKeyIsNotServed() {
-        ArrayNode told = JsonNodeFactory.instance.arrayNode();
-        PublishedServicesJson.write(shop("outrider.enable", "true").offers(), told);
-        ((ObjectNode) told.get(0)).put("planted", "staff");
+    void aContainerThatAnotherNodeReportsWithAPlantedKeyIsNotServed() {
+        ArrayNode reported = JsonNodeFactory.instance.arrayNode();
+        PublishedServicesJson.write(shop("outrider.enable", "true").published(), reported);
+        ((ObjectNode) reported.get(0)).put("planted", "staff");
         NodeName other = new NodeName("node2");
 
-        PeerContainers heard = new PeerContainers(Map.of(other, PublishedServicesJson.read(told)));
+        PeerContainers heard = new PeerContainers(Map.of(other, PublishedServicesJson.read(reported)));
 
         assertThat(heard.understood().get(other))
                 .extracting(PublishedPortService::name)

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 
 class EncryptedKeyExchangeTest {
     private static final PeerHmacKey TOKEN = PeerHmacKey.of("the-token-of-this-fleet");
-    private static final PeerRequestNonces QUESTION = new PeerRequestNonces("birch", "nonce", "random");
+    private static final PeerRequestNonces REQUEST = new PeerRequestNonces("birch", "nonce", "random");
     private static final String SECRET = "-----BEGIN PRIVATE KEY-----";
 
-    private final EncryptedKeyExchange asker = new EncryptedKeyExchange();
-    private final PeerHmacKey request = EncryptedKeyExchange.keyOf(TOKEN, "abc", asker.publicKey());
+    private final EncryptedKeyExchange requester = new EncryptedKeyExchange();
+    private final PeerHmacKey request = EncryptedKeyExchange.keyOf(TOKEN, "abc", requester.publicKey());
 
-    private String answer() throws GeneralSecurityException {
-        return new EncryptedKeyExchange().close(SECRET, request, QUESTION, asker.publicKey());
+    private String response() throws GeneralSecurityException {
+        return new EncryptedKeyExchange().close(SECRET, request, REQUEST, requester.publicKey());
     }
 
     private static void assertRefused(ThrowingCallable opening) {
@@ -25,44 +25,46 @@ class EncryptedKeyExchangeTest {
     }
 
     @Test
-    void theAskerOpensTheAnswerAndNoTwoAnswersAreAlike() throws GeneralSecurityException {
-        assertThat(asker.open(answer(), request, QUESTION)).isEqualTo(SECRET);
-        assertThat(answer()).isNotEqualTo(answer());
+    void theAskerOpensTheResponseAndNoTwoResponsesAreAlike() throws GeneralSecurityException {
+        assertThat(requester.open(response(), request, REQUEST)).isEqualTo(SECRET);
+        assertThat(response()).isNotEqualTo(response());
     }
 
     @Test
     void aRecordingStaysClosedToAnotherNodeThatHasTheToken() {
-        assertRefused(() -> new EncryptedKeyExchange().open(answer(), request, QUESTION));
+        assertRefused(() -> new EncryptedKeyExchange().open(response(), request, REQUEST));
     }
 
     @Test
-    void anAnswerUnderAnotherTokenOrToAnotherQuestionIsRefused() {
-        assertRefused(() -> asker.open(
-                answer(), EncryptedKeyExchange.keyOf(PeerHmacKey.of("another"), "abc", asker.publicKey()), QUESTION));
-        assertRefused(
-                () -> asker.open(answer(), EncryptedKeyExchange.keyOf(TOKEN, "abd", asker.publicKey()), QUESTION));
-        assertRefused(() -> asker.open(answer(), request, new PeerRequestNonces("birch", "nonce", "other")));
+    void aResponseUnderAnotherTokenOrToAnotherRequestIsRefused() {
+        assertRefused(() -> requester.open(
+                response(),
+                EncryptedKeyExchange.keyOf(PeerHmacKey.of("another"), "abc", requester.publicKey()),
+                REQUEST));
+        assertRefused(() ->
+                requester.open(response(), EncryptedKeyExchange.keyOf(TOKEN, "abd", requester.publicKey()), REQUEST));
+        assertRefused(() -> requester.open(response(), request, new PeerRequestNonces("birch", "nonce", "other")));
     }
 
     @Test
-    void aChangedOrShortenedAnswerIsRefused() throws GeneralSecurityException {
-        String response = answer();
+    void aChangedOrShortenedResponseIsRefused() throws GeneralSecurityException {
+        String response = response();
         int at = response.indexOf('.') + 5;
 
-        assertRefused(() -> asker.open(
+        assertRefused(() -> requester.open(
                 response.substring(0, at) + (response.charAt(at) == 'A' ? 'B' : 'A') + response.substring(at + 1),
                 request,
-                QUESTION));
+                REQUEST));
         for (String broken : List.of("", ".", response.substring(0, at - 1), "AAAA.AAAA", response + "!")) {
-            assertRefused(() -> asker.open(broken, request, QUESTION));
+            assertRefused(() -> requester.open(broken, request, REQUEST));
         }
     }
 
     @Test
     void theProofHoldsForOneKeyOfTheAskerAndNotForTheReport() {
-        assertThat(request.proofOf(QUESTION))
+        assertThat(request.proofOf(REQUEST))
                 .isNotEqualTo(EncryptedKeyExchange.keyOf(TOKEN, "abc", new EncryptedKeyExchange().publicKey())
-                        .proofOf(QUESTION))
-                .isNotEqualTo(TOKEN.proofOf(QUESTION));
+                        .proofOf(REQUEST))
+                .isNotEqualTo(TOKEN.proofOf(REQUEST));
     }
 }

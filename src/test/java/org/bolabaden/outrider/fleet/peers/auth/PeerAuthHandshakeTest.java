@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Ask;
+import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Credentials;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Reply;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Step;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class PeerAuthHandshakeTest {
 
     private final PeerAuthHandshake.Call call = new PeerAuthHandshake.Call("node2", KEY, "random");
 
-    private Step after(PeerAuthHandshake known, Ask asked, Reply reply, boolean again, boolean trusted) {
+    private Step after(PeerAuthHandshake known, Credentials asked, Reply reply, boolean again, boolean trusted) {
         return known.after(asked, reply, call, again, trusted);
     }
 
@@ -32,98 +32,100 @@ class PeerAuthHandshakeTest {
                 ByteBuffer.wrap(BODY));
     }
 
-    private static Reply answer(Optional<AuthenticationInfoHeader> proof) {
+    private static Reply response(Optional<AuthenticationInfoHeader> proof) {
         return new Reply(200, Optional.empty(), proof, TAG, ByteBuffer.wrap(BODY));
     }
 
     private static Reply proven(PeerRequestNonces nonces, PeerHmacKey key) {
-        return answer(
+        return response(
                 Optional.of(new AuthenticationInfoHeader("next", Optional.of(key.proofOf(nonces, 200, TAG, BODY)))));
     }
 
-    private PeerRequestNonces question(String nonce) {
+    private PeerRequestNonces request(String nonce) {
         return new PeerRequestNonces("node2", nonce, "random");
     }
 
     private PeerAuthHandshake settled() {
-        Ask.Proof asked = new Ask.Proof(question("n1"));
+        Credentials.Proof asked = new Credentials.Proof(request("n1"));
         return after(PeerAuthHandshake.NEW, asked, proven(asked.nonces(), KEY), true, false)
                 .next();
     }
 
     @Test
     void aPeerOfTodayIsAskedForANonceOnceAndThenInOneRoundTrip() {
-        assertThat(PeerAuthHandshake.NEW.first(call, false)).isEqualTo(new Ask.Plain());
-        Step nonce = after(PeerAuthHandshake.NEW, new Ask.Plain(), refusal("n1"), false, false);
+        assertThat(PeerAuthHandshake.NEW.first(call, false)).isEqualTo(new Credentials.Plain());
+        Step nonce = after(PeerAuthHandshake.NEW, new Credentials.Plain(), refusal("n1"), false, false);
         assertThat(nonce)
                 .isInstanceOfSatisfying(
-                        Step.Again.class, again -> assertThat(again.ask()).isEqualTo(new Ask.Proof(question("n1"))));
-        Step good = after(nonce.next(), new Ask.Proof(question("n1")), proven(question("n1"), KEY), true, false);
+                        Step.Again.class,
+                        again -> assertThat(again.credentials()).isEqualTo(new Credentials.Proof(request("n1"))));
+        Step good = after(nonce.next(), new Credentials.Proof(request("n1")), proven(request("n1"), KEY), true, false);
 
         assertThat(good)
                 .isInstanceOfSatisfying(
                         Step.Taken.class, taken -> assertThat(taken.byToken()).isFalse());
-        assertThat(good.next().first(call, false)).isEqualTo(new Ask.Proof(question("next")));
+        assertThat(good.next().first(call, false)).isEqualTo(new Credentials.Proof(request("next")));
     }
 
     @Test
-    void whoeverElseAnswersIsNotBelieved() {
-        Ask.Proof asked = new Ask.Proof(question("next"));
+    void whoeverElseResponsesIsNotBelieved() {
+        Credentials.Proof asked = new Credentials.Proof(request("next"));
 
         for (Reply reply : new Reply[] {
-            answer(Optional.empty()),
-            proven(question("next"), PeerHmacKey.of("guessed")),
-            proven(question("n1"), KEY),
-            answer(Optional.of(new AuthenticationInfoHeader("next", Optional.empty()))),
-            answer(Optional.of(new AuthenticationInfoHeader("next", Optional.of(""))))
+            response(Optional.empty()),
+            proven(request("next"), PeerHmacKey.of("guessed")),
+            proven(request("n1"), KEY),
+            response(Optional.of(new AuthenticationInfoHeader("next", Optional.empty()))),
+            response(Optional.of(new AuthenticationInfoHeader("next", Optional.of(""))))
         }) {
             assertThat(after(settled(), asked, reply, true, false))
                     .isInstanceOfSatisfying(
                             Step.Refused.class,
                             refused -> assertThat(refused.why()).isEqualTo(PeerAuthHandshake.UNPROVEN));
         }
-        assertThat(after(PeerAuthHandshake.NEW, new Ask.Plain(), answer(Optional.empty()), false, false))
+        assertThat(after(PeerAuthHandshake.NEW, new Credentials.Plain(), response(Optional.empty()), false, false))
                 .isInstanceOf(Step.Refused.class);
     }
 
     @Test
     void whoWantsTheTokenItselfGetsItOnlyWhereItIsTrusted() {
-        Step refused = after(PeerAuthHandshake.NEW, new Ask.Plain(), refusal(), false, false);
+        Step refused = after(PeerAuthHandshake.NEW, new Credentials.Plain(), refusal(), false, false);
         assertThat(refused)
                 .isInstanceOfSatisfying(
                         Step.Refused.class, why -> assertThat(why.why()).isEqualTo(PeerAuthHandshake.WITHHELD));
-        assertThat(refused.next().first(call, false)).isEqualTo(new Ask.Plain());
+        assertThat(refused.next().first(call, false)).isEqualTo(new Credentials.Plain());
 
-        Step again = after(PeerAuthHandshake.NEW, new Ask.Plain(), refusal(), false, TRUSTED);
+        Step again = after(PeerAuthHandshake.NEW, new Credentials.Plain(), refusal(), false, TRUSTED);
         assertThat(again)
                 .isInstanceOfSatisfying(
-                        Step.Again.class, next -> assertThat(next.ask()).isEqualTo(new Ask.Token()));
-        assertThat(again.next().first(call, TRUSTED)).isEqualTo(new Ask.Token());
-        assertThat(after(again.next(), new Ask.Token(), answer(Optional.empty()), false, TRUSTED))
+                        Step.Again.class, next -> assertThat(next.credentials()).isEqualTo(new Credentials.Token()));
+        assertThat(again.next().first(call, TRUSTED)).isEqualTo(new Credentials.Token());
+        assertThat(after(again.next(), new Credentials.Token(), response(Optional.empty()), false, TRUSTED))
                 .isInstanceOfSatisfying(
                         Step.Taken.class, taken -> assertThat(taken.byToken()).isTrue());
-        assertThat(after(again.next(), new Ask.Token(), answer(Optional.empty()), false, false))
+        assertThat(after(again.next(), new Credentials.Token(), response(Optional.empty()), false, false))
                 .as("who stopped asking meanwhile")
                 .isInstanceOf(Step.Refused.class);
     }
 
     @Test
-    void anUpgradedPeerIsAskedByProofFromItsFirstAnswerOn() {
+    void anUpgradedPeerIsAskedByProofFromItsFirstResponseOn() {
         PeerAuthHandshake earlier = new PeerAuthHandshake(Optional.empty(), true);
 
         assertThat(after(
                         earlier,
-                        new Ask.Token(),
-                        answer(Optional.of(new AuthenticationInfoHeader("n1", Optional.empty()))),
+                        new Credentials.Token(),
+                        response(Optional.of(new AuthenticationInfoHeader("n1", Optional.empty()))),
                         false,
                         TRUSTED))
                 .isInstanceOfSatisfying(
-                        Step.Again.class, again -> assertThat(again.ask()).isEqualTo(new Ask.Proof(question("n1"))));
+                        Step.Again.class,
+                        again -> assertThat(again.credentials()).isEqualTo(new Credentials.Proof(request("n1"))));
     }
 
     @Test
     void aRestartedPeerIsAskedOnceMoreAndOneWithAnotherTokenIsNot() {
-        Ask.Proof asked = new Ask.Proof(question("next"));
+        Credentials.Proof asked = new Credentials.Proof(request("next"));
 
         assertThat(after(settled(), asked, refusal("new"), false, false)).isInstanceOf(Step.Again.class);
         assertThat(after(settled(), asked, refusal("next"), false, false))

@@ -11,20 +11,20 @@ import org.junit.jupiter.api.Test;
  */
 class PeerHmacKeyTest {
     private static final PeerHmacKey KEY = PeerHmacKey.of("correct horse battery staple");
-    private static final PeerRequestNonces QUESTION = new PeerRequestNonces("node2", "nonce-1", "random-1");
+    private static final PeerRequestNonces REQUEST = new PeerRequestNonces("node2", "nonce-1", "random-1");
     private static final byte[] BODY = "{\"node\":\"node2\"}".getBytes(StandardCharsets.UTF_8);
-    private static final String ANSWER = "lV8DULMr9iS7Pdy90h4KxOmFvcjQJdOET9JZvnAS2ns";
+    private static final String RESPONSE = "lV8DULMr9iS7Pdy90h4KxOmFvcjQJdOET9JZvnAS2ns";
 
     @Test
     void aProofIsTheSameOnAllNodes() {
-        assertThat(KEY.proofOf(QUESTION)).isEqualTo("WeaieMcX7J8995b3wzZQmmocS1vV4kuDrLanWurED4c");
-        assertThat(KEY.proofOf(QUESTION, 200, "\"tag\"", BODY)).isEqualTo(ANSWER);
+        assertThat(KEY.proofOf(REQUEST)).isEqualTo("WeaieMcX7J8995b3wzZQmmocS1vV4kuDrLanWurED4c");
+        assertThat(KEY.proofOf(REQUEST, 200, "\"tag\"", BODY)).isEqualTo(RESPONSE);
     }
 
     @Test
-    void itIsOfOneQuestionToOneNodeByOneToken() {
-        assertThat(KEY.proofOf(QUESTION))
-                .isNotEqualTo(PeerHmacKey.of("another").proofOf(QUESTION))
+    void itIsOfOneRequestToOneNodeByOneToken() {
+        assertThat(KEY.proofOf(REQUEST))
+                .isNotEqualTo(PeerHmacKey.of("another").proofOf(REQUEST))
                 .isNotEqualTo(KEY.proofOf(new PeerRequestNonces("node3", "nonce-1", "random-1")))
                 .isNotEqualTo(KEY.proofOf(new PeerRequestNonces("node2", "nonce-2", "random-1")))
                 .isNotEqualTo(KEY.proofOf(new PeerRequestNonces("node2", "nonce-1", "random-2")))
@@ -32,23 +32,23 @@ class PeerHmacKeyTest {
     }
 
     @Test
-    void anAnswerCannotBeAltered() {
+    void aResponseCannotBeAltered() {
         byte[] altered = BODY.clone();
         altered[0]++;
-        assertThat(ANSWER)
-                .isNotEqualTo(KEY.proofOf(QUESTION, 200, "\"tag\"", altered))
-                .isNotEqualTo(KEY.proofOf(QUESTION, 200, "\"other\"", BODY))
-                .isNotEqualTo(KEY.proofOf(QUESTION, 304, "\"tag\"", BODY))
+        assertThat(RESPONSE)
+                .isNotEqualTo(KEY.proofOf(REQUEST, 200, "\"tag\"", altered))
+                .isNotEqualTo(KEY.proofOf(REQUEST, 200, "\"other\"", BODY))
+                .isNotEqualTo(KEY.proofOf(REQUEST, 304, "\"tag\"", BODY))
                 .isNotEqualTo(KEY.proofOf(new PeerRequestNonces("node2", "nonce-1", "random-2"), 200, "\"tag\"", BODY));
     }
 
     @Test
     void theHeadersSayWhatWasMeantAndNotTheToken() {
-        String header = QUESTION.header(KEY);
+        String header = REQUEST.header(KEY);
 
         assertThat(header).doesNotContain("horse");
         assertThat(PeerRequestNonces.read(header))
-                .contains(new PeerRequestNonces.Signed(QUESTION, KEY.proofOf(QUESTION)));
+                .contains(new PeerRequestNonces.Signed(REQUEST, KEY.proofOf(REQUEST)));
         assertThat(PeerRequestNonces.read("Bearer s3cret")).isEmpty();
         assertThat(PeerRequestNonces.read(null)).isEmpty();
         assertThat(PeerRequestNonces.nonceIn("Bearer, " + PeerRequestNonces.challenge("n")))

@@ -85,10 +85,10 @@ class HostPatternsTest {
         "**.apps.example.org, apps.example.org, NO",
         "**.example.net, a.apps.example.org, NO"
     })
-    void aDoubleWildcardTakesNamesAtAnyDepthBelowAPattern(String host, String name, Rule.Answer taken) {
+    void aDoubleWildcardTakesNamesAtAnyDepthBelowAPattern(String host, String name, Rule.Match taken) {
         Optional<Rule> restricted = HostPatterns.restricted(Rule.asWritten("Host(`" + host + "`)"), APPS);
 
-        assertThat(restricted.map(rule -> rule.answer(name, "/")).orElse(Rule.Answer.NO))
+        assertThat(restricted.map(rule -> rule.match(name, "/")).orElse(Rule.Match.NO))
                 .isEqualTo(taken);
     }
 
@@ -114,9 +114,9 @@ class HostPatternsTest {
             Optional<Rule> restricted = HostPatterns.restricted(rule, APPS).map(one -> Rule.asWritten(one.text()));
             for (String name : names) {
                 for (String path : List.of("/", "/api")) {
-                    assertThat(restricted.map(one -> one.answer(name, path)).orElse(Rule.Answer.NO))
+                    assertThat(restricted.map(one -> one.match(name, path)).orElse(Rule.Match.NO))
                             .as("%s for %s%s", rule.text(), name, path)
-                            .isEqualTo(APPS.covers(name) ? rule.answer(name, path) : Rule.Answer.NO);
+                            .isEqualTo(APPS.covers(name) ? rule.match(name, path) : Rule.Match.NO);
                 }
             }
         }

@@ -24,11 +24,11 @@ class HostToRegexpRewriterTest {
         assertThat(HostToRegexpRewriter.read(written)).isEqualTo(rule);
         Rule inTraefik = Rule.asWritten(written);
         assertThat(hosts)
-                .allMatch(host -> inTraefik.answer(host, "/") == Rule.Answer.YES
-                        && HostToRegexpRewriter.hasRuleFor(host, written));
+                .allMatch(host ->
+                        inTraefik.match(host, "/") == Rule.Match.YES && HostToRegexpRewriter.hasRuleFor(host, written));
         assertThat(List.of("xa49.example.org", "a0.example.org.x", "a1-example.org", "example.org"))
-                .allMatch(host -> inTraefik.answer(host, "/") == Rule.Answer.NO
-                        && !HostToRegexpRewriter.hasRuleFor(host, written));
+                .allMatch(host ->
+                        inTraefik.match(host, "/") == Rule.Match.NO && !HostToRegexpRewriter.hasRuleFor(host, written));
     }
 
     @Test
@@ -62,9 +62,9 @@ class HostToRegexpRewriterTest {
         for (String host : List.of(
                 "a.example.org", "b.example.org", "a-example.org", "xa.example.org", "a.example.org.x", PLACEHOLDER)) {
             for (String path : List.of("/", "/api", "/Host(\"b\")")) {
-                assertThat(Rule.asWritten(written).answer(host, path))
+                assertThat(Rule.asWritten(written).match(host, path))
                         .as(host + path)
-                        .isEqualTo(named.answer(host, path));
+                        .isEqualTo(named.match(host, path));
             }
         }
         assertThat(Rule.read(written, Rule.Syntax.V3).hosts()).isEqualTo(named.hosts());

@@ -20,9 +20,9 @@ class RouterChainResolverTest {
             - {name: loop@file, chain: {middlewares: [loop, loop, loop, loop, loop, loop, loop, loop]}}
             """;
 
-    private static List<RouterChain> passages(String entryPoint, String routers, String services) {
+    private static List<RouterChain> chains(String entryPoint, String routers, String services) {
         TraefikConfig config = Configs.api(ENTRY_POINTS, routers, services, MIDDLEWARES);
-        return new RouterChainResolver(config).passages(config.http().routers().get("root@file"), entryPoint);
+        return new RouterChainResolver(config).chainsOf(config.http().routers().get("root@file"), entryPoint);
     }
 
     private static String described(RouterChain chain) {
@@ -40,18 +40,18 @@ class RouterChainResolverTest {
     @ParameterizedTest
     @ValueSource(strings = {"ban@file, outer@docker", "outer@docker"})
     void theEntryPointsMiddlewaresComeFirstAndChainsAreFlattened(String listed) {
-        List<RouterChain> passages =
-                passages("secure", "[{name: root@file, service: gone, middlewares: [%s]}]".formatted(listed), "");
+        List<RouterChain> chains =
+                chains("secure", "[{name: root@file, service: gone, middlewares: [%s]}]".formatted(listed), "");
 
-        assertThat(passages)
+        assertThat(chains)
                 .extracting(RouterChainResolverTest::described)
                 .containsExactly(
                         "root | ENTRY_POINT:plugin ROUTER:compress ROUTER:basicauth ROUTER:unknown | gone:unknown");
-        assertThat(passages.getFirst().steps())
+        assertThat(chains.getFirst().steps())
                 .extracting(RouterChain.Step::listedAs)
                 .containsOnly("ban@file", "outer@docker");
-        assertThat(passages.getFirst().middlewares())
-                .extracting(Middleware::guards)
+        assertThat(chains.getFirst().middlewares())
+                .extracting(Middleware::controlsAccess)
                 .containsExactly(true, false, true, true);
     }
 
@@ -73,7 +73,7 @@ class RouterChainResolverTest {
                 - {name: two@file, loadBalancer: {}, middlewares: [ban]}
                 """;
 
-        assertThat(passages("web", routers, services))
+        assertThat(chains("web", routers, services))
                 .extracting(RouterChainResolverTest::described)
                 .containsExactly(
                         "root a | ROUTER:compress ROUTER:basicauth | noop@internal:internal",
@@ -96,7 +96,7 @@ class RouterChainResolverTest {
                 .map("- {name: %s@file, weighted: {services: [{name: a}, {name: b}, {name: c}]}}%n"::formatted)
                 .collect(Collectors.joining());
 
-        assertThat(passages("web", routers, services))
+        assertThat(chains("web", routers, services))
                 .isNotEmpty()
                 .hasSizeLessThan(1_100)
                 .allSatisfy(chain -> assertThat(chain.middlewares())
@@ -115,12 +115,12 @@ class RouterChainResolverTest {
                   services: {db: {loadBalancer: {servers: [{address: "db:5432"}]}}}
                 """));
 
-        List<RouterChain> passages =
-                new RouterChainResolver(config).passages(config.tcp().routers().get("root@file"), "secure");
+        List<RouterChain> chains =
+                new RouterChainResolver(config).chainsOf(config.tcp().routers().get("root@file"), "secure");
 
-        assertThat(passages)
+        assertThat(chains)
                 .extracting(RouterChainResolverTest::described)
                 .containsExactly("root | ROUTER:ipallowlist | db:loadbalancer");
-        assertThat(passages.getFirst().services().getFirst().port()).isEqualTo(5432);
+        assertThat(chains.getFirst().services().getFirst().port()).isEqualTo(5432);
     }
 }

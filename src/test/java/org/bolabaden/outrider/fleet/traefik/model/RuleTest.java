@@ -193,8 +193,8 @@ class RuleTest {
                 .isFalse();
         assertThat(restricted.text()).doesNotContain("b.org", "*", "HostRegexp", "PathPrefix");
         for (String path : List.of("/", "/x")) {
-            assertThat(restricted.answer("a.org", path)).isEqualTo(rule.answer("a.org", path));
-            assertThat(restricted.answer("b.org", path)).isEqualTo(Rule.Answer.NO);
+            assertThat(restricted.match("a.org", path)).isEqualTo(rule.match("a.org", path));
+            assertThat(restricted.match("b.org", path)).isEqualTo(Rule.Match.NO);
         }
     }
 

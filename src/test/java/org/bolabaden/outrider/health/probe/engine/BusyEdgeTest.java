@@ -50,16 +50,16 @@ class BusyEdgeTest {
     }
 
     private String outcome() throws Exception {
-        Path authority = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
+        Path ca = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
         SSLSocketFactory tls = certificates.server("good").getSocketFactory();
         HealthCheckDefinition.Common patient = new HealthCheckDefinition.Common(
-                new HealthCheckDefinition.Schedule(TIMEOUT, TIMEOUT).patient(Duration.ofSeconds(15)));
+                new HealthCheckDefinition.Schedule(TIMEOUT, TIMEOUT).withMaxWait(Duration.ofSeconds(15)));
         try (ServerSocket edge = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 EngineFixture engine = EngineFixture.telling(new Charging())) {
             Thread.startVirtualThread(() -> answerLate(edge, tls));
             return engine.outcome(Backends.at(edge.getLocalPort())
                     .url("https://127.0.0.1:" + edge.getLocalPort())
-                    .authorities(authority)
+                    .authorities(ca)
                     .serverName("localhost")
                     .check(_ -> new HealthCheckDefinition.Tls(patient, Duration.ZERO, Optional.empty())));
         }

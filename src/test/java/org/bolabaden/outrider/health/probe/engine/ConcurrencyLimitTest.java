@@ -17,7 +17,7 @@ class ConcurrencyLimitTest {
     private static final ProbeSettings SETTINGS = new ProbeSettings(
             2, "outrider/test", () -> null, name -> false, new NodeName("here"), OutboundAddressPolicy.ANY);
 
-    private final ConcurrencyLimit admission = new ConcurrencyLimit(2);
+    private final ConcurrencyLimit limit = new ConcurrencyLimit(2);
     private final ScheduledCheck first = target(1);
     private final ScheduledCheck second = target(2);
     private final ScheduledCheck third = target(3);
@@ -27,34 +27,34 @@ class ConcurrencyLimitTest {
     }
 
     private void all() {
-        admission.add(first);
-        admission.add(second);
-        admission.add(third);
+        limit.add(first);
+        limit.add(second);
+        limit.add(third);
     }
 
     @Test
     void onlySoManyAreLetInInTheirOrder() {
         all();
-        assertThat(admission.idle(0, LONGEST)).isZero();
-        assertThat(admission.next(0)).isSameAs(first);
-        assertThat(admission.next(0)).isSameAs(second);
-        assertThat(admission.next(0)).isNull();
-        assertThat(admission.idle(0, LONGEST)).isEqualTo(LONGEST);
+        assertThat(limit.idle(0, LONGEST)).isZero();
+        assertThat(limit.next(0)).isSameAs(first);
+        assertThat(limit.next(0)).isSameAs(second);
+        assertThat(limit.next(0)).isNull();
+        assertThat(limit.idle(0, LONGEST)).isEqualTo(LONGEST);
 
-        admission.release(first);
-        assertThat(admission.next(0)).isSameAs(third);
+        limit.release(first);
+        assertThat(limit.next(0)).isSameAs(third);
     }
 
     @Test
     void oneThatTheSystemRefusedIsTheFirstAfterAPause() {
         all();
-        admission.next(0);
-        admission.release(first);
-        admission.refused(first, 0);
+        limit.next(0);
+        limit.release(first);
+        limit.refused(first, 0);
 
-        assertThat(admission.next(PAUSE - 1)).isNull();
-        assertThat(admission.idle(10, LONGEST)).isEqualTo(PAUSE - 10);
-        assertThat(admission.next(PAUSE)).isSameAs(first);
+        assertThat(limit.next(PAUSE - 1)).isNull();
+        assertThat(limit.idle(10, LONGEST)).isEqualTo(PAUSE - 10);
+        assertThat(limit.next(PAUSE)).isSameAs(first);
     }
 
     @Test
@@ -79,10 +79,10 @@ class ConcurrencyLimitTest {
     @Test
     void oneThatIsNoLongerWantedIsNotLetIn() {
         all();
-        admission.remove(first);
-        assertThat(admission.next(0)).isSameAs(second);
-        admission.clear();
-        assertThat(admission.next(0)).isNull();
-        assertThat(admission.taken()).isEqualTo(1);
+        limit.remove(first);
+        assertThat(limit.next(0)).isSameAs(second);
+        limit.clear();
+        assertThat(limit.next(0)).isNull();
+        assertThat(limit.taken()).isEqualTo(1);
     }
 }

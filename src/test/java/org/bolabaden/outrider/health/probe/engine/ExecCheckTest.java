@@ -69,18 +69,18 @@ class ExecCheckTest {
     @Test
     void noShellReadsTheArguments() throws Exception {
         ProbeResult result = engine.check(Backends.at(1).timeout(LONG).command("echo", "$HOME; *", "a  b"));
-        assertThat(result.details().said()).contains("$HOME; * a  b");
+        assertThat(result.details().output()).contains("$HOME; * a  b");
     }
 
     @Test
     void theFirstLineOfWhatItSaysIsKeptAndMadeVisible() throws Exception {
         ProbeResult failed = engine.check(script("printf 'DISK \\033[31mCRITICAL\\t3%%\\nmore\\n' >&2; exit 2"));
         assertThat(failed.failure()).map(FailureReason::toString).contains("exec:exit 2");
-        assertThat(failed.details().said()).contains("DISK \\x1b[31mCRITICAL\\x093%");
+        assertThat(failed.details().output()).contains("DISK \\x1b[31mCRITICAL\\x093%");
 
         ProbeResult silent = engine.check(script("true"));
         assertThat(silent.passed()).isTrue();
-        assertThat(silent.details().said()).contains("");
+        assertThat(silent.details().output()).contains("");
     }
 
     @Test
@@ -88,11 +88,11 @@ class ExecCheckTest {
         ProbeResult endless =
                 engine.check(script("yes '' | tr '\\n' x & sleep 300").timeout(SHORT));
         assertThat(endless.failure()).map(FailureReason::toString).contains("response_timeout");
-        assertThat(endless.details().said().orElseThrow()).isEqualTo("x".repeat(200) + "…");
+        assertThat(endless.details().output().orElseThrow()).isEqualTo("x".repeat(200) + "…");
 
         ProbeResult large = engine.check(script("head -c 3000000 /dev/zero | tr '\\0' y; exit 0"));
         assertThat(large.passed()).isTrue();
-        assertThat(large.details().said().orElseThrow()).hasSize(201);
+        assertThat(large.details().output().orElseThrow()).hasSize(201);
     }
 
     @Test
@@ -154,14 +154,14 @@ class ExecCheckTest {
         }
         assertThat(Files.readAllLines(most))
                 .extracting(line -> Integer.parseInt(line.strip()))
-                .allMatch(count -> count <= CommandCheck.MAX);
+                .allMatch(count -> count <= CommandCheck.MAX_RUNNING);
     }
 
     @Test
     void aHungCommandDelaysNoCheckOverTheNetwork() throws Exception {
         try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, ""))) {
             List<CompletableFuture<ProbeResult>> hung = new ArrayList<>();
-            for (int i = 0; i < 2 * CommandCheck.MAX; i++) {
+            for (int i = 0; i < 2 * CommandCheck.MAX_RUNNING; i++) {
                 hung.add(engine.engine
                         .probeOnce(script("sleep 304").service("s" + i).build())
                         .toCompletableFuture());

@@ -145,7 +145,7 @@ class ProbeEngineTest {
             }
 
             @Override
-            public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+            public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
                 asked.add(backend);
                 return Optional.of(Duration.ofMillis(5));
             }
@@ -322,7 +322,7 @@ class ProbeEngineTest {
             }
 
             @Override
-            public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+            public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
                 throw new IllegalStateException("broken");
             }
         })) {

@@ -166,7 +166,7 @@ class RedisCheckTest {
     @Test
     void aRedisIsCheckedOverTls() throws Exception {
         TestingCertificates certificates = new TestingCertificates();
-        Path authorities = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
+        Path cas = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
         Path certificate = Files.writeString(directory.resolve("cert.pem"), certificates.pem("good"));
         Path key = Files.writeString(directory.resolve("key.pem"), certificates.key("good"));
         int port = EngineFixture.closedPort();
@@ -179,10 +179,10 @@ class RedisCheckTest {
                 "--tls-key-file",
                 "" + key,
                 "--tls-ca-cert-file",
-                "" + authorities)) {
+                "" + cas)) {
             HealthCheckTlsSettings shown = new HealthCheckTlsSettings(
                     true,
-                    Optional.of(authorities),
+                    Optional.of(cas),
                     Optional.empty(),
                     Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)));
             Backends secure = Backends.at(port)

@@ -48,18 +48,18 @@ class ResolverTest {
 
     @Test
     void aNewNameIsLookedUpOnceHoweverManyAsk() {
-        assertThat(find()).isInstanceOf(Resolver.Answer.Pending.class);
-        assertThat(find()).isInstanceOf(Resolver.Answer.Pending.class);
+        assertThat(find()).isInstanceOf(Resolver.Result.Pending.class);
+        assertThat(find()).isInstanceOf(Resolver.Result.Pending.class);
         assertThat(workers).hasSize(1);
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Found(List.of(FIRST)));
+        assertThat(find()).isEqualTo(new Resolver.Result.Found(List.of(FIRST)));
         assertThat(workers).isEmpty();
     }
 
     @Test
     void thoseWhoWaitAreToldWhenItIsDone() {
         AtomicInteger told = new AtomicInteger();
-        ((Resolver.Answer.Pending) find()).lookup().whenDone(told::incrementAndGet);
+        ((Resolver.Result.Pending) find()).lookup().whenDone(told::incrementAndGet);
         assertThat(told).hasValue(0);
         work();
         assertThat(told).hasValue(1);
@@ -70,9 +70,9 @@ class ResolverTest {
         known();
         now += Duration.ofSeconds(11).toNanos();
         names = name -> List.of(SECOND);
-        assertThat(find()).isEqualTo(new Resolver.Answer.Found(List.of(FIRST)));
+        assertThat(find()).isEqualTo(new Resolver.Result.Found(List.of(FIRST)));
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Found(List.of(SECOND)));
+        assertThat(find()).isEqualTo(new Resolver.Result.Found(List.of(SECOND)));
     }
 
     @Test
@@ -86,7 +86,7 @@ class ResolverTest {
         names = name -> List.of(OTHER);
         find();
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Found(List.of(OTHER)));
+        assertThat(find()).isEqualTo(new Resolver.Result.Found(List.of(OTHER)));
         now += Duration.ofSeconds(2).toNanos();
         find();
         assertThat(workers).as("what was found since is trusted again").isEmpty();
@@ -104,7 +104,7 @@ class ResolverTest {
         work();
 
         assertThat(moves).containsExactly("node1 []");
-        assertThat(find()).isEqualTo(new Resolver.Answer.Failed("loopback"));
+        assertThat(find()).isEqualTo(new Resolver.Result.Failed("loopback"));
     }
 
     @Test
@@ -169,11 +169,11 @@ class ResolverTest {
         now += Duration.ofMinutes(4).toNanos();
         find();
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Found(List.of(FIRST)));
+        assertThat(find()).isEqualTo(new Resolver.Result.Found(List.of(FIRST)));
         now += Duration.ofMinutes(2).toNanos();
         find();
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Failed("failed"));
+        assertThat(find()).isEqualTo(new Resolver.Result.Failed("failed"));
     }
 
     @Test
@@ -198,11 +198,11 @@ class ResolverTest {
         now += Duration.ofSeconds(11).toNanos();
         find();
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Found(List.of(FIRST)));
+        assertThat(find()).isEqualTo(new Resolver.Result.Found(List.of(FIRST)));
         now += Duration.ofMinutes(5).toNanos();
         find();
         work();
-        assertThat(find()).isEqualTo(new Resolver.Answer.Failed(Resolver.NOT_ASKED));
+        assertThat(find()).isEqualTo(new Resolver.Result.Failed(Resolver.NOT_ASKED));
     }
 
     @ParameterizedTest
@@ -216,13 +216,13 @@ class ResolverTest {
         now += Duration.ofSeconds(10).toNanos();
         for (int second = 1; second < seconds; second++) {
             lookAgain("node1");
-            assertThat(find()).as("second " + second).isEqualTo(new Resolver.Answer.Found(there));
+            assertThat(find()).as("second " + second).isEqualTo(new Resolver.Result.Found(there));
         }
         lookAgain("node1");
         lookAgain("node1");
-        assertThat(find()).isEqualTo(new Resolver.Answer.Failed("not_found"));
+        assertThat(find()).isEqualTo(new Resolver.Result.Failed("not_found"));
         now += Duration.ofSeconds(1).toNanos();
-        assertThat(find()).isInstanceOf(Resolver.Answer.Pending.class);
+        assertThat(find()).isInstanceOf(Resolver.Result.Pending.class);
     }
 
     @Test
@@ -231,7 +231,7 @@ class ResolverTest {
         names = ResolverTest::denied;
         lookAgain("node1");
         resolver.refreshSoon("node1");
-        assertThat(find()).isEqualTo(new Resolver.Answer.Failed("not_found"));
+        assertThat(find()).isEqualTo(new Resolver.Result.Failed("not_found"));
     }
 
     @Test
@@ -243,7 +243,7 @@ class ResolverTest {
         resolver.find("node2", now);
         work();
         assertThat(moves).containsExactly("node1 []");
-        assertThat(find()).isEqualTo(new Resolver.Answer.Failed("not_found"));
+        assertThat(find()).isEqualTo(new Resolver.Result.Failed("not_found"));
     }
 
     private static List<InetAddress> denied(String name) throws UnknownHostException {
@@ -260,7 +260,7 @@ class ResolverTest {
     void namesThatNobodyUsesAreForgotten() {
         known();
         resolver.retain(Set.of());
-        assertThat(find()).isInstanceOf(Resolver.Answer.Pending.class);
+        assertThat(find()).isInstanceOf(Resolver.Result.Pending.class);
     }
 
     @Test
@@ -318,7 +318,7 @@ class ResolverTest {
         work();
     }
 
-    private Resolver.Answer find() {
+    private Resolver.Result find() {
         return resolver.find("node1", now);
     }
 

@@ -16,7 +16,7 @@ class ResourceLimitReporterTest {
 
     private void later(int seconds) {
         now += Duration.ofSeconds(seconds).toNanos();
-        limits.look(now);
+        limits.checkRecovery(now);
     }
 
     @Test

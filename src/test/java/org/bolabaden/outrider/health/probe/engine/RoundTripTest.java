@@ -30,7 +30,7 @@ class RoundTripTest {
             Backend distant = Backends.at(server.getLocalPort())
                     .build()
                     .with(new HealthCheckDefinition.Tcp(
-                            new HealthCheckDefinition.Common(schedule.patient(Duration.ZERO)),
+                            new HealthCheckDefinition.Common(schedule.withMaxWait(Duration.ZERO)),
                             EscapedBytes.parse("ping"),
                             Optional.empty(),
                             Optional.empty()));

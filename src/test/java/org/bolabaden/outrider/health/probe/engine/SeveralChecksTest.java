@@ -55,7 +55,7 @@ class SeveralChecksTest {
     }
 
     private static String said(ProbeResult result) {
-        return result.details().said().orElseThrow();
+        return result.details().output().orElseThrow();
     }
 
     @Test

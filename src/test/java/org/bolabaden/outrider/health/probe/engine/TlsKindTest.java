@@ -34,12 +34,12 @@ class TlsKindTest {
 
     private static TestingCertificates certificates;
     private static EngineFixture engine;
-    private static Path authorities;
+    private static Path cas;
 
     @BeforeAll
     static void start() throws Exception {
         certificates = new TestingCertificates();
-        authorities = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
+        cas = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
         engine = EngineFixture.trusting(SSLContext.getDefault());
     }
 
@@ -59,8 +59,7 @@ class TlsKindTest {
     private static Backends handshake(TestingHttpServer server, Duration minValidity) {
         return Backends.at(server.port())
                 .timeout(LONG)
-                .check(common ->
-                        new HealthCheckDefinition.Tls(common, minValidity, Optional.of(trusting(authorities))));
+                .check(common -> new HealthCheckDefinition.Tls(common, minValidity, Optional.of(trusting(cas))));
     }
 
     @Test
@@ -94,11 +93,11 @@ class TlsKindTest {
     @Test
     void aPlainBackendIsCheckedOverTlsIfTheCheckSaysSo() throws Exception {
         try (TestingHttpServer server = showing("good")) {
-            Backends plain = Backends.at(server.port()).timeout(LONG).checkTls(trusting(authorities));
+            Backends plain = Backends.at(server.port()).timeout(LONG).checkTls(trusting(cas));
             assertThat(engine.outcome(plain)).isEqualTo("passed");
             assertThat(engine.outcome(plain.checkTls(HealthCheckTlsSettings.ON)))
                     .isEqualTo("tls:untrusted");
-            assertThat(engine.outcome(plain.checkTls(trusting(authorities)).body("nothing of that kind")))
+            assertThat(engine.outcome(plain.checkTls(trusting(cas)).body("nothing of that kind")))
                     .isEqualTo("body_mismatch");
         }
     }
@@ -117,7 +116,7 @@ class TlsKindTest {
         try (TestingHttpServer server = showing("stranger")) {
             Backends tcp = Backends.at(server.port()).timeout(LONG).tcp();
             assertThat(engine.outcome(tcp)).isEqualTo("passed");
-            assertThat(engine.outcome(tcp.checkTls(trusting(authorities)))).isEqualTo("tls:untrusted");
+            assertThat(engine.outcome(tcp.checkTls(trusting(cas)))).isEqualTo("tls:untrusted");
         }
     }
 
@@ -137,7 +136,7 @@ class TlsKindTest {
                     .isEqualTo("passed");
             assertThat(engine.outcome(plain.checkTls(showing(strange, strange))))
                     .isNotEqualTo("passed");
-            assertThat(engine.outcome(plain.checkTls(trusting(authorities)))).isNotEqualTo("passed");
+            assertThat(engine.outcome(plain.checkTls(trusting(cas)))).isNotEqualTo("passed");
         }
     }
 
@@ -172,7 +171,7 @@ class TlsKindTest {
     private static HealthCheckTlsSettings showing(Path certificate, Path key) {
         return new HealthCheckTlsSettings(
                 true,
-                Optional.of(authorities),
+                Optional.of(cas),
                 Optional.empty(),
                 Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)));
     }

@@ -41,9 +41,9 @@ class Http2ProberTest {
 
     private static final byte[] SERVING = {0, 0, 0, 0, 2, 8, 1};
 
-    private final Prober conversation = conversation();
+    private final Prober prober = prober();
 
-    private static Prober conversation() {
+    private static Prober prober() {
         HealthCheckDefinition.Common common = new HealthCheckDefinition.Common(
                 new HealthCheckDefinition.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)));
         HealthCheckDefinition.Grpc check =
@@ -104,11 +104,11 @@ class Http2ProberTest {
     }
 
     private NextProberAction hear(byte[]... parts) {
-        return conversation.received(ByteBuffer.wrap(together(parts)));
+        return prober.received(ByteBuffer.wrap(together(parts)));
     }
 
-    private static String reason(NextProberAction turn) {
-        return switch (turn) {
+    private static String reason(NextProberAction action) {
+        return switch (action) {
             case NextProberAction.Failed failed -> failed.reason().toString();
             case NextProberAction.Passed passed -> "passed";
             default -> "undecided";
@@ -117,29 +117,29 @@ class Http2ProberTest {
 
     /** Hears the same again and again, until it is enough. */
     private NextProberAction flood(byte[] part) {
-        NextProberAction turn = hear(frame(SETTINGS, 0, 0));
-        for (int heard = 0; heard <= Http2Prober.MAX_BYTES && reason(turn).equals("undecided"); ) {
-            turn = hear(part);
+        NextProberAction action = hear(frame(SETTINGS, 0, 0));
+        for (int heard = 0; heard <= Http2Prober.MAX_BYTES && reason(action).equals("undecided"); ) {
+            action = hear(part);
             heard += part.length;
         }
-        return turn;
+        return action;
     }
 
     @Property(tries = 50)
     void theAnswerIsUnderstoodInPiecesOfAnySize(@ForAll @IntRange(min = 1, max = 40) int size) {
-        Prober piecemeal = conversation();
+        Prober piecemeal = prober();
         byte[] all = good();
-        NextProberAction turn = NextProberAction.LISTEN;
+        NextProberAction action = NextProberAction.LISTEN;
         for (int from = 0; from < all.length; from += size) {
-            assertThat(reason(turn)).isEqualTo("undecided");
-            turn = piecemeal.received(ByteBuffer.wrap(all, from, Math.min(size, all.length - from)));
+            assertThat(reason(action)).isEqualTo("undecided");
+            action = piecemeal.received(ByteBuffer.wrap(all, from, Math.min(size, all.length - from)));
         }
-        assertThat(turn).isEqualTo(NextProberAction.PASSED);
+        assertThat(action).isEqualTo(NextProberAction.PASSED);
     }
 
     @Property(tries = 300)
     void garbageNeverPassesAndNeverThrows(@ForAll @Size(max = 200) byte[] garbage, @ForAll boolean greeted) {
-        Prober confused = conversation();
+        Prober confused = prober();
         byte[] all = greeted ? together(frame(SETTINGS, 0, 0), answer(), garbage) : garbage;
         if (all.length > 0) {
             assertThat(reason(confused.received(ByteBuffer.wrap(all)))).isNotEqualTo("passed");
@@ -160,9 +160,9 @@ class Http2ProberTest {
 
     @Test
     void settingsAndPingsAreAnswered() {
-        NextProberAction turn =
+        NextProberAction action =
                 hear(frame(SETTINGS, 0, 0), frame(PING, 0, 0, "12345678".getBytes(StandardCharsets.US_ASCII)));
-        assertThat(turn).isInstanceOfSatisfying(NextProberAction.Say.class, say -> {
+        assertThat(action).isInstanceOfSatisfying(NextProberAction.Say.class, say -> {
             ByteBuffer said = ByteBuffer.allocate(say.length());
             say.writeTo(said);
             assertThat(said.array())
@@ -199,7 +199,7 @@ class Http2ProberTest {
     void anotherHttpStatusFailsWithIt() {
         byte[] missing = frame(HEADERS, END_HEADERS, STREAM, block(":status", "404"));
         assertThat(reason(hear(frame(SETTINGS, 0, 0), missing))).isEqualTo("status:404");
-        assertThat(conversation.status()).isEqualTo(404);
+        assertThat(prober.status()).isEqualTo(404);
     }
 
     @Test
@@ -213,10 +213,10 @@ class Http2ProberTest {
         assertThat(reason(hear(
                         frame(SETTINGS, 0, 0), frame(RST_STREAM, 0, STREAM, (byte) 0, (byte) 0, (byte) 0, (byte) 7))))
                 .isEqualTo("reset");
-        assertThat(reason(conversation()
-                        .received(ByteBuffer.wrap(together(frame(SETTINGS, 0, 0), frame(GOAWAY, 0, 0, new byte[8]))))))
+        assertThat(reason(prober().received(
+                                ByteBuffer.wrap(together(frame(SETTINGS, 0, 0), frame(GOAWAY, 0, 0, new byte[8]))))))
                 .isEqualTo("reset");
-        assertThat(reason(conversation().endOfStream())).isEqualTo("reset");
+        assertThat(reason(prober().endOfStream())).isEqualTo("reset");
     }
 
     @Test
@@ -247,14 +247,14 @@ class Http2ProberTest {
 
     @Test
     void headersWithoutEndEnd() {
-        NextProberAction turn = hear(frame(SETTINGS, 0, 0), frame(HEADERS, 0, STREAM, block(":status", "200")));
+        NextProberAction action = hear(frame(SETTINGS, 0, 0), frame(HEADERS, 0, STREAM, block(":status", "200")));
         byte[] more = frame(CONTINUATION, 0, STREAM, block("a", "b".repeat(1_000)));
         int heard = 0;
-        while (reason(turn).equals("undecided")) {
-            turn = hear(more);
+        while (reason(action).equals("undecided")) {
+            action = hear(more);
             heard += more.length;
         }
-        assertThat(reason(turn)).isEqualTo("protocol");
+        assertThat(reason(action)).isEqualTo("protocol");
         assertThat(heard).isLessThan(Http2Prober.MAX_BYTES / 4);
     }
 
@@ -295,10 +295,9 @@ class Http2ProberTest {
     void aMessageThatIsCompressedCutOrTooLongFails() {
         for (byte[] message :
                 new byte[][] {{1, 0, 0, 0, 2, 8, 1}, {0, 0, 0, 0, 2, 8}, {0, 0, 0, 0, 1, 8, 1}, {0, 0}, {}}) {
-            NextProberAction turn = conversation()
-                    .received(ByteBuffer.wrap(
-                            together(frame(SETTINGS, 0, 0), answer(), frame(DATA, 0, STREAM, message), trailers("0"))));
-            assertThat(reason(turn)).isEqualTo("protocol");
+            NextProberAction action = prober().received(ByteBuffer.wrap(
+                    together(frame(SETTINGS, 0, 0), answer(), frame(DATA, 0, STREAM, message), trailers("0"))));
+            assertThat(reason(action)).isEqualTo("protocol");
         }
     }
 }

@@ -24,14 +24,14 @@ class HttpProberTest {
 
     @Test
     void aCompleteHeaderBlockIsEnoughWhenNoBodyIsExpected() {
-        assertThat(verdict(OK + "Content-Length: 5\r\n\r\n", null)).isEqualTo(NextProberAction.PASSED);
+        assertThat(outcome(OK + "Content-Length: 5\r\n\r\n", null)).isEqualTo(NextProberAction.PASSED);
     }
 
     @Test
     void aStatusLineAloneIsNotEnough() {
-        assertThat(verdict(OK, null)).isEqualTo(HttpProber.TRUNCATED);
-        assertThat(verdict(OK + "Server: x\r\n", null)).isEqualTo(HttpProber.TRUNCATED);
-        assertThat(verdict("", null)).isEqualTo(HttpProber.TRUNCATED);
+        assertThat(outcome(OK, null)).isEqualTo(HttpProber.TRUNCATED);
+        assertThat(outcome(OK + "Server: x\r\n", null)).isEqualTo(HttpProber.TRUNCATED);
+        assertThat(outcome("", null)).isEqualTo(HttpProber.TRUNCATED);
     }
 
     @Test
@@ -61,13 +61,13 @@ class HttpProberTest {
 
     @Test
     void switchingProtocolsIsAFinalAnswer() {
-        assertThat(verdict("HTTP/1.1 101 Switching\r\n\r\n", null))
+        assertThat(outcome("HTTP/1.1 101 Switching\r\n\r\n", null))
                 .isEqualTo(new NextProberAction.Failed(Kind.STATUS, "101"));
     }
 
     @Test
     void bareLineFeedsAndContinuedLinesAreUnderstood() {
-        assertThat(verdict("HTTP/1.1 204\nA: b\n c\n\n", null)).isEqualTo(NextProberAction.PASSED);
+        assertThat(outcome("HTTP/1.1 204\nA: b\n c\n\n", null)).isEqualTo(NextProberAction.PASSED);
     }
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class HttpProberTest {
                 "HTTP/1.1 200 OK\rA: b\r\n\r\n"
             })
     void whatIsNotHttpIsMalformed(String text) {
-        assertThat(verdict(text, null)).isEqualTo(HttpProber.MALFORMED);
+        assertThat(outcome(text, null)).isEqualTo(HttpProber.MALFORMED);
     }
 
     @ParameterizedTest
@@ -103,15 +103,15 @@ class HttpProberTest {
                 "Transfer-Encoding: chunked\r\n\r\nffffffffff"
             })
     void framingThatMakesNoSenseIsMalformed(String headers) {
-        assertThat(verdict(OK + headers + "\r\n\r\n", "ok")).isEqualTo(HttpProber.MALFORMED);
+        assertThat(outcome(OK + headers + "\r\n\r\n", "ok")).isEqualTo(HttpProber.MALFORMED);
     }
 
     @Test
     void headersBeyondTheLimitAreMalformed() {
         String line = "A: " + "b".repeat(997) + "\r\n";
-        assertThat(verdict(OK + line.repeat(60) + "\r\n", null)).isEqualTo(NextProberAction.PASSED);
-        assertThat(verdict(OK + line.repeat(80) + "\r\n", null)).isEqualTo(HttpProber.MALFORMED);
-        assertThat(verdict("HTTP/1.1 100 Continue\r\n\r\n".repeat(5_000), null)).isEqualTo(HttpProber.MALFORMED);
+        assertThat(outcome(OK + line.repeat(60) + "\r\n", null)).isEqualTo(NextProberAction.PASSED);
+        assertThat(outcome(OK + line.repeat(80) + "\r\n", null)).isEqualTo(HttpProber.MALFORMED);
+        assertThat(outcome("HTTP/1.1 100 Continue\r\n\r\n".repeat(5_000), null)).isEqualTo(HttpProber.MALFORMED);
     }
 
     @ParameterizedTest
@@ -123,34 +123,34 @@ class HttpProberTest {
                 "Server: x\r\n\r\nis ok now"
             })
     void theTextIsFoundInAnyFraming(String response) {
-        assertThat(verdict(OK + response, "ok")).isEqualTo(NextProberAction.PASSED);
-        assertThat(verdict(OK + response, "okay")).isEqualTo(BodyReader.MISMATCH);
+        assertThat(outcome(OK + response, "ok")).isEqualTo(NextProberAction.PASSED);
+        assertThat(outcome(OK + response, "okay")).isEqualTo(BodyReader.MISMATCH);
     }
 
     @Test
     void bytesAfterTheBodyDoNotCount() {
-        assertThat(verdict(OK + "Content-Length: 2\r\n\r\nnook", "ok")).isEqualTo(BodyReader.MISMATCH);
+        assertThat(outcome(OK + "Content-Length: 2\r\n\r\nnook", "ok")).isEqualTo(BodyReader.MISMATCH);
     }
 
     @Test
     void aBodyThatEndsEarlyIsTruncated() {
-        assertThat(verdict(OK + "Content-Length: 9\r\n\r\nis", "ok")).isEqualTo(HttpProber.TRUNCATED);
-        assertThat(verdict(OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nis\r\n", "ok"))
+        assertThat(outcome(OK + "Content-Length: 9\r\n\r\nis", "ok")).isEqualTo(HttpProber.TRUNCATED);
+        assertThat(outcome(OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nis\r\n", "ok"))
                 .isEqualTo(HttpProber.TRUNCATED);
     }
 
     @Test
     void onlyTheFirst64KibOfTheBodyAreSearched() {
         String filler = "x".repeat(BodyReader.MAX_BODY_BYTES - 2);
-        assertThat(verdict(OK + "\r\n" + filler + "ok", "ok")).isEqualTo(NextProberAction.PASSED);
-        assertThat(verdict(OK + "\r\n" + filler + "xok", "ok")).isEqualTo(BodyReader.MISMATCH);
+        assertThat(outcome(OK + "\r\n" + filler + "ok", "ok")).isEqualTo(NextProberAction.PASSED);
+        assertThat(outcome(OK + "\r\n" + filler + "xok", "ok")).isEqualTo(BodyReader.MISMATCH);
     }
 
     @Test
     void answersWithoutABodyContainNoText() {
         Prober head = parser("ok", true);
         assertThat(head.received(bytes(OK + "Content-Length: 2\r\n\r\n"))).isEqualTo(BodyReader.MISMATCH);
-        assertThat(verdict("HTTP/1.1 204 None\r\n\r\n", "ok")).isEqualTo(BodyReader.MISMATCH);
+        assertThat(outcome("HTTP/1.1 204 None\r\n\r\n", "ok")).isEqualTo(BodyReader.MISMATCH);
     }
 
     @Property(tries = 300)
@@ -166,17 +166,17 @@ class HttpProberTest {
             position += length;
         }
         NextProberAction last = progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;
-        assertThat(last).isEqualTo(verdict(response, text));
+        assertThat(last).isEqualTo(outcome(response, text));
     }
 
     @Property(tries = 300)
     void theTextIsFoundExactlyWhenTheBodyContainsIt(@ForAll("abBodies") String body, @ForAll("abTexts") String text) {
         NextProberAction expected = body.contains(text) ? NextProberAction.PASSED : BodyReader.MISMATCH;
-        assertThat(verdict(OK + "\r\n" + body, text)).isEqualTo(expected);
+        assertThat(outcome(OK + "\r\n" + body, text)).isEqualTo(expected);
     }
 
     @Property(tries = 300)
-    void anyBytesAtAllGiveAVerdict(@ForAll byte[] garbage, @ForAll boolean asAnswer) {
+    void anyBytesAtAllGiveAnOutcome(@ForAll byte[] garbage, @ForAll boolean asAnswer) {
         Prober parser = parser("ok", false);
         if (asAnswer) {
             parser.received(bytes(OK));
@@ -212,7 +212,7 @@ class HttpProberTest {
         return Arbitraries.strings().withChars('a', 'b').ofMinLength(1).ofMaxLength(6);
     }
 
-    private static NextProberAction verdict(String response, String text) {
+    private static NextProberAction outcome(String response, String text) {
         Prober parser = parser(text, false);
         NextProberAction progress = parser.received(bytes(response));
         return progress == NextProberAction.LISTEN ? parser.endOfStream() : progress;

@@ -76,7 +76,7 @@ class FailoverInputTest {
         return hears(number, new SentinelEvent.VoteForLeader(sentinel(1), new Epoch(epoch)));
     }
 
-    private FailoverInput now() {
+    private FailoverInput input() {
         return new FailoverInput(ROSTER, heard, LastRoleReplies.none(NOW), STANDING, NOW);
     }
 
@@ -88,30 +88,30 @@ class FailoverInputTest {
     void whoDoesNotCountIsNotHeard() {
         names(1, NEW, 2, LATELY).names(4, NEW, 2, LATELY).names(5, NEW, 9, LATELY);
 
-        assertThat(now().quorate()).isFalse();
-        assertThat(now().named()).isEmpty();
-        assertThat(now().latest()).isEqualTo(new Epoch(2));
+        assertThat(input().quorate()).isFalse();
+        assertThat(input().named()).isEmpty();
+        assertThat(input().latest()).isEqualTo(new Epoch(2));
     }
 
     @Test
     void whoDoesNotTrustItselfIsNotHeard() {
         content(LATELY).hears(1, new SentinelEvent.Tilt(true));
-        assertThat(now().voices()).hasSize(2);
-        assertThat(now().quorate()).isTrue();
+        assertThat(input().voters()).hasSize(2);
+        assertThat(input().quorate()).isTrue();
 
         hears(2, new SentinelEvent.Tilt(true));
-        assertThat(now().quorate()).isFalse();
-        assertThat(now().named()).isEmpty();
+        assertThat(input().quorate()).isFalse();
+        assertThat(input().named()).isEmpty();
     }
 
     @Test
     void aMajorityThatHasNamedTheSameForTenSecondsIsSettled() {
-        assertThat(content(LONG_AGO).now().settled()).isTrue();
-        assertThat(content(LATELY).now().settled()).isFalse();
-        assertThat(content(LONG_AGO).names(3, OLD, 1, LATELY).now().settled())
+        assertThat(content(LONG_AGO).input().settled()).isTrue();
+        assertThat(content(LATELY).input().settled()).isFalse();
+        assertThat(content(LONG_AGO).names(3, OLD, 1, LATELY).input().settled())
                 .as("two of three suffice")
                 .isTrue();
-        assertThat(content(LATELY).names(3, OLD, 1, LONG_AGO).now().settled())
+        assertThat(content(LATELY).names(3, OLD, 1, LONG_AGO).input().settled())
                 .as("one of three does not")
                 .isFalse();
     }
@@ -120,9 +120,9 @@ class FailoverInputTest {
     void whoHasNamedAnotherForLongSettlesNothing() {
         names(1, OLD, 1, LONG_AGO).names(2, OLD, 1, LATELY);
 
-        assertThat(names(3, NEW, 1, LONG_AGO).now().settled()).isFalse();
-        assertThat(names(3, OLD, 2, LONG_AGO).now().settled()).isFalse();
-        assertThat(names(2, NEW, 2, LONG_AGO).now().settled())
+        assertThat(names(3, NEW, 1, LONG_AGO).input().settled()).isFalse();
+        assertThat(names(3, OLD, 2, LONG_AGO).input().settled()).isFalse();
+        assertThat(names(2, NEW, 2, LONG_AGO).input().settled())
                 .as("no majority names anybody")
                 .isFalse();
     }
@@ -130,38 +130,38 @@ class FailoverInputTest {
     @Test
     void aMajorityThatIsNotCalmSaysThatAChangeIsComing() {
         content(LATELY).names(1, OLD, 1, LATELY, SUBJECTIVELY_DOWN);
-        assertThat(now().failing()).isFalse();
-        assertThat(now().troubled()).isTrue();
+        assertThat(input().failing()).isFalse();
+        assertThat(input().suspectsFailover()).isTrue();
 
         names(2, OLD, 1, LATELY, SUBJECTIVELY_DOWN);
-        assertThat(now().failing()).isTrue();
+        assertThat(input().failing()).isTrue();
     }
 
     @Test
     void calmSentinelsPointAtNoChange() {
-        assertThat(content(LATELY).now().troubled()).isFalse();
-        assertThat(now().failing()).isFalse();
+        assertThat(content(LATELY).input().suspectsFailover()).isFalse();
+        assertThat(input().failing()).isFalse();
     }
 
     @Test
     void aFailoverThatAMajorityVotedForIsComingThoughAllAreCalm() {
         content(LATELY).failover(2);
 
-        assertThat(now().troubled()).isTrue();
-        assertThat(now().failing()).isTrue();
+        assertThat(input().suspectsFailover()).isTrue();
+        assertThat(input().failing()).isTrue();
     }
 
     @Test
     void aFailoverThatAMajorityVotedForIsNotComingAnyMoreWhenAllHaveNamedTheSameForLong() {
         content(LONG_AGO).failover(2);
 
-        assertThat(now().troubled()).isTrue();
-        assertThat(now().failing()).isFalse();
+        assertThat(input().suspectsFailover()).isTrue();
+        assertThat(input().failing()).isFalse();
     }
 
     @Test
     void votesOfAnEpochThatWasSettledPointAtNoChange() {
-        assertThat(content(LATELY).failover(1).now().troubled()).isFalse();
+        assertThat(content(LATELY).failover(1).input().suspectsFailover()).isFalse();
     }
 
     @Test
@@ -170,36 +170,36 @@ class FailoverInputTest {
                 .hears(1, new SentinelEvent.NewEpoch(new Epoch(2)))
                 .hears(1, new SentinelEvent.TryFailover(FailoverFixture.MASTER))
                 .votes(1, 2);
-        assertThat(now().voted()).isEmpty();
-        assertThat(now().troubled()).isFalse();
+        assertThat(input().voted()).isEmpty();
+        assertThat(input().suspectsFailover()).isFalse();
 
-        assertThat(votes(2, 2).now().troubled()).isTrue();
+        assertThat(votes(2, 2).input().suspectsFailover()).isTrue();
     }
 
     @Test
     void theLatestEpochIsThatOfAnybodyButThoseWhoHaveBeenAheadForTenSeconds() {
         content(LONG_AGO).names(3, NEW, 5, LONG_AGO);
-        assertThat(now().latest()).isEqualTo(new Epoch(5));
+        assertThat(input().latest()).isEqualTo(new Epoch(5));
 
-        assertThat(aheadSince(3, LATELY).now().latest()).isEqualTo(new Epoch(5));
-        assertThat(aheadSince(3, LONG_AGO).now().latest()).isEqualTo(new Epoch(1));
+        assertThat(aheadSince(3, LATELY).input().latest()).isEqualTo(new Epoch(5));
+        assertThat(aheadSince(3, LONG_AGO).input().latest()).isEqualTo(new Epoch(1));
     }
 
     @Test
     void unanimousAreAllThatCountOnceTheyHaveSaidSoForTenSeconds() {
         Named all = new Named(OLD, new Epoch(1), 3);
 
-        assertThat(content(LONG_AGO).now().unanimous(all)).isTrue();
-        assertThat(now().unanimous(new Named(OLD, new Epoch(1), 2))).isFalse();
-        assertThat(names(3, OLD, 1, LATELY).now().unanimous(all)).isFalse();
+        assertThat(content(LONG_AGO).input().unanimous(all)).isTrue();
+        assertThat(input().unanimous(new Named(OLD, new Epoch(1), 2))).isFalse();
+        assertThat(names(3, OLD, 1, LATELY).input().unanimous(all)).isFalse();
     }
 
     @Test
     void theLeaderOfAFailoverIsNoWitness() {
         content(LATELY).names(1, OLD, 1, LATELY, SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
-        assertThat(now().named()).contains(new Named(OLD, new Epoch(1), 2));
+        assertThat(input().named()).contains(new Named(OLD, new Epoch(1), 2));
 
         names(2, OLD, 1, LATELY, SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS);
-        assertThat(now().named()).isEmpty();
+        assertThat(input().named()).isEmpty();
     }
 }

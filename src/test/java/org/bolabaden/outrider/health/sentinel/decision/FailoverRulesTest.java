@@ -368,15 +368,15 @@ class FailoverRulesTest {
 
     @Test
     void whyNothingChangesIsSaid() {
-        assertThat(FailoverFixture.fresh().names(1, OLD, 1).follower().ruling())
+        assertThat(FailoverFixture.fresh().names(1, OLD, 1).follower().decision())
                 .isEqualTo(new FailoverDecision.Keep("no majority of the sentinels is reachable: 1 of 3"));
         assertThat(FailoverFixture.fresh()
                         .names(1, OLD, 1)
                         .names(2, NEW, 1)
                         .follower()
-                        .ruling())
+                        .decision())
                 .isEqualTo(new FailoverDecision.Keep("no majority of the sentinels names the same primary"));
-        assertThat(FailoverFixture.fresh().all(OLD, 1).follower().ruling())
+        assertThat(FailoverFixture.fresh().all(OLD, 1).follower().decision())
                 .isEqualTo(
                         new FailoverDecision.Keep(
                                 "3 of 3 sentinels name node1:6379 at epoch 1, which does not"
@@ -385,13 +385,13 @@ class FailoverRulesTest {
                         .all(OLD, 1)
                         .replica(OLD, NEW)
                         .follower()
-                        .ruling())
+                        .decision())
                 .isEqualTo(new FailoverDecision.Keep(
                         "3 of 3 sentinels name node1:6379 at epoch 1, which does not have the role master"));
-        assertThat(FailoverFixture.calm().names(3, NEW, 2).follower().ruling())
+        assertThat(FailoverFixture.calm().names(3, NEW, 2).follower().decision())
                 .isEqualTo(new FailoverDecision.Keep(
                         "a sentinel names a primary at epoch 2, later than the majority's 1"));
-        assertThat(offeredAt(7).all(OLD, 6).follower().ruling())
+        assertThat(offeredAt(7).all(OLD, 6).follower().decision())
                 .isEqualTo(new FailoverDecision.Keep("3 of 3 sentinels name node1:6379 at epoch 6, but no failover"
                         + " promoted that server, and it does not have the role master"));
     }

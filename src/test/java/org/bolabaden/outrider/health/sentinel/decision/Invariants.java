@@ -61,10 +61,10 @@ final class Invariants implements SimulatedOutrider.Witness {
         if (after.isolated()) {
             seen.add(Seen.ISOLATED);
         }
-        if (after.ruling() instanceof FailoverDecision.Depose && before.lastDecision() != after.lastDecision()) {
+        if (after.decision() instanceof FailoverDecision.Depose && before.lastDecision() != after.lastDecision()) {
             seen.add(Seen.DEPOSED);
         }
-        if (after.ruling() instanceof FailoverDecision.Offer offer) {
+        if (after.decision() instanceof FailoverDecision.Offer offer) {
             boolean later = offer.epoch().after(before.lastDecision().epoch());
             boolean gaveWay = !later && before.lastDecision().primary().isPresent();
             seen.add(gaveWay ? Seen.GAVE_WAY : offer.byVotes() ? Seen.OFFERED_BY_VOTES : Seen.OFFERED_BY_NAMES);
@@ -99,7 +99,7 @@ final class Invariants implements SimulatedOutrider.Witness {
 
     private static void require(boolean holds, String what, SentinelPrimaryState after) {
         if (!holds) {
-            throw new Violation(what + ": " + after.lastDecision() + "; " + after.ruling());
+            throw new Violation(what + ": " + after.lastDecision() + "; " + after.decision());
         }
     }
 
@@ -113,7 +113,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     private static void neverStepsBackInEpoch(SentinelPrimaryState before, SentinelPrimaryState after) {
         LastPrimaryDecision then = before.lastDecision();
         LastPrimaryDecision now = after.lastDecision();
-        boolean setUpAnew = after.ruling() instanceof FailoverDecision.Confirm
+        boolean setUpAnew = after.decision() instanceof FailoverDecision.Confirm
                 && then.primary().equals(now.primary());
         require(!then.epoch().after(now.epoch()) || setUpAnew, "2 steps back from epoch " + then.epoch(), after);
     }

@@ -54,7 +54,7 @@ class LastRoleRepliesTest {
         LastRoleReplies shifted = known().after(tick(1)).after(tick(0.991));
 
         assertThat(shifted.at()).isEqualTo(at(0.991));
-        assertThat(shifted.responses().get(A).asked()).isEqualTo(at(-0.009));
+        assertThat(shifted.replies().get(A).asked()).isEqualTo(at(-0.009));
         assertThat(shifted.listening()).isEqualTo(at(-0.009));
         assertThat(shifted.fresh(A)).isPresent();
     }

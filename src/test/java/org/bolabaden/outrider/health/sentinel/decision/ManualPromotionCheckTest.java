@@ -84,11 +84,11 @@ class ManualPromotionCheckTest {
         FailoverFixture scene = failedOver().all(OLD, 0).after(5).master(OLD);
         PrimaryTracker.Snapshot refusing = new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower()));
         PrimaryWarnings warnings = new PrimaryWarnings();
-        assertThat(warnings.look(refusing, Map.of(), scene.now())).isEmpty();
+        assertThat(warnings.check(refusing, Map.of(), scene.now())).isEmpty();
 
         scene.after(10).master(OLD);
         List<Event> told =
-                warnings.look(new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())), Map.of(), scene.now());
+                warnings.check(new PrimaryTracker.Snapshot(Map.of(SERVICE, scene.follower())), Map.of(), scene.now());
 
         assertThat(told).extracting(Event::name).containsExactly("primary_not_followed");
         assertThat(told.getFirst().toString()).contains("lacks what was written", "outrider forget-primary redis-main");

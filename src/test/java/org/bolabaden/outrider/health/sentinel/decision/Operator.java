@@ -168,7 +168,7 @@ final class Operator {
         if (!holds) {
             throw new Invariants.Violation(
                     otherwise + " after " + done + ": " + outrider.follower().lastDecision() + "; "
-                            + outrider.follower().ruling());
+                            + outrider.follower().decision());
         }
     }
 

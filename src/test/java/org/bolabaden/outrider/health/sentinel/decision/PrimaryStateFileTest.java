@@ -26,7 +26,7 @@ class PrimaryStateFileTest {
     @TempDir
     Path directory;
 
-    private static PrimaryStateFile memory(LastPrimaryDecision lastDecision) {
+    private static PrimaryStateFile saved(LastPrimaryDecision lastDecision) {
         Failover failover = new Failover(
                 SERVICE,
                 Optional.of(A),
@@ -47,9 +47,9 @@ class PrimaryStateFileTest {
                 LastPrimaryDecision.offering(B, new Epoch(7), NOW, true, "proof"),
                 LastPrimaryDecision.offering(A, new Epoch(7), NOW, false, "proof")
                         .deposed(new Epoch(8), NOW, "why"))) {
-            memory(lastDecision).write(file);
+            saved(lastDecision).write(file);
 
-            assertThat(PrimaryStateFile.read(file)).isEqualTo(memory(lastDecision));
+            assertThat(PrimaryStateFile.read(file)).isEqualTo(saved(lastDecision));
         }
     }
 
@@ -80,7 +80,7 @@ class PrimaryStateFileTest {
         PrimaryStateFile without = new PrimaryStateFile(
                 Map.of(SERVICE, new SavedPrimary(SERVICE, "sentinel redis-main", lastDecision, List.of())));
 
-        assertThat(without.decidesLike(memory(lastDecision))).isTrue();
-        assertThat(without.decidesLike(memory(LastPrimaryDecision.NONE))).isFalse();
+        assertThat(without.decidesLike(saved(lastDecision))).isTrue();
+        assertThat(without.decidesLike(saved(LastPrimaryDecision.NONE))).isFalse();
     }
 }

@@ -30,7 +30,7 @@ class RolePrimaryStateTest {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    private RolePrimaryState election = RolePrimaryState.begin(
+    private RolePrimaryState state = RolePrimaryState.begin(
             new TrackedService(SERVICE, "", List.of(), LISTED, Optional.empty()),
             LastPrimaryDecision.NONE,
             FailoverHistory.NONE,
@@ -38,7 +38,7 @@ class RolePrimaryStateTest {
     private Instant now = START;
 
     private void says(Endpoint backend, RedisRole role) {
-        election = election.next(new SentinelObservation.Answered(now, backend, role, now));
+        state = state.next(new SentinelObservation.Answered(now, backend, role, now));
     }
 
     private void master(Endpoint backend) {
@@ -59,11 +59,11 @@ class RolePrimaryStateTest {
 
     private void clockSet(Duration step) {
         now = now.plus(step);
-        election = election.next(new SentinelObservation.Ticked(now));
+        state = state.next(new SentinelObservation.Ticked(now));
     }
 
     private Optional<Endpoint> offered() {
-        return election.primary().offered().map(BackendId::endpoint);
+        return state.primary().offered().map(BackendId::endpoint);
     }
 
     private void givenA() {
@@ -99,7 +99,7 @@ class RolePrimaryStateTest {
         master(B);
 
         assertThat(offered()).isEmpty();
-        assertThat(election.contested()).isPresent();
+        assertThat(state.contested()).isPresent();
     }
 
     @Test
@@ -109,7 +109,7 @@ class RolePrimaryStateTest {
         master(B);
 
         assertThat(offered()).contains(A);
-        assertThat(election.contested().orElseThrow()).contains("node1", "node2");
+        assertThat(state.contested().orElseThrow()).contains("node1", "node2");
     }
 
     @Test
@@ -187,7 +187,7 @@ class RolePrimaryStateTest {
         later(Duration.ofMillis(100));
         master(B);
         master(A);
-        election = election.next(new SentinelObservation.Answered(now, A, new RedisRole.Replica(B, true), early));
+        state = state.next(new SentinelObservation.Answered(now, A, new RedisRole.Replica(B, true), early));
 
         assertThat(offered()).contains(A);
     }
@@ -205,8 +205,8 @@ class RolePrimaryStateTest {
                 default -> later(Duration.ofMillis(700));
             }
             if (!offered().equals(before)) {
-                assertThat(election.contested()).isEmpty();
-                assertThat(election.roles().last(offered().orElseThrow()).orElseThrow())
+                assertThat(state.contested()).isEmpty();
+                assertThat(state.roles().last(offered().orElseThrow()).orElseThrow())
                         .isInstanceOf(RedisRole.Master.class);
             }
         }
@@ -215,36 +215,35 @@ class RolePrimaryStateTest {
     @Test
     void theProofSaysWhoWasThereBeforeAndHowItWentAway() {
         givenA();
-        assertThat(election.lastDecision().proof())
-                .isEqualTo("node1:6379 alone says master; there was no primary before");
+        assertThat(state.lastDecision().proof()).isEqualTo("node1:6379 alone says master; there was no primary before");
 
         master(B);
         follows(A, B);
-        assertThat(election.lastDecision().proof()).isEqualTo("node2:6379 alone says master; node1:6379 says replica");
+        assertThat(state.lastDecision().proof()).isEqualTo("node2:6379 alone says master; node1:6379 says replica");
 
         later(Duration.ofSeconds(4));
         master(A);
-        assertThat(election.lastDecision().proof()).isEqualTo("node1:6379 alone says master; node2:6379 is silent");
+        assertThat(state.lastDecision().proof()).isEqualTo("node1:6379 alone says master; node2:6379 is silent");
     }
 
     @Test
     void answersAreWantedSoonUnlessThePresentOneSaysMaster() {
-        assertThat(election.urgent()).as("nobody is offered").isTrue();
+        assertThat(state.urgent()).as("nobody is offered").isTrue();
 
         givenA();
-        assertThat(election.urgent()).isFalse();
+        assertThat(state.urgent()).isFalse();
 
         later(Duration.ofSeconds(2));
-        assertThat(election.urgent()).as("it has not spoken for a while").isTrue();
+        assertThat(state.urgent()).as("it has not spoken for a while").isTrue();
 
         follows(A, B);
-        assertThat(election.urgent()).as("it says that it is a replica").isTrue();
+        assertThat(state.urgent()).as("it says that it is a replica").isTrue();
     }
 
     private void listing(Endpoint... backends) {
         Map<Endpoint, BackendId> listed =
                 Stream.of(backends).collect(Collectors.toMap(one -> one, one -> new BackendId(SERVICE, one)));
-        election = election.following(new TrackedService(SERVICE, "", List.of(), listed, Optional.empty()));
+        state = state.following(new TrackedService(SERVICE, "", List.of(), listed, Optional.empty()));
     }
 
     @Test
@@ -262,7 +261,7 @@ class RolePrimaryStateTest {
     void aPresentOneThatIsNotListedAnyMoreIsLeftThoughItSaysMaster() {
         givenA();
         listing(B);
-        assertThat(election.primary())
+        assertThat(state.primary())
                 .isEqualTo(new Primary.Withheld(
                         START, "node1:6379 was the primary, but is no longer a" + " backend of the service"));
 

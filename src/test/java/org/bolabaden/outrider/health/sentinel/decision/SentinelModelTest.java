@@ -56,33 +56,35 @@ class SentinelModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void anElectionThatLacksARuleIsCaught(BrokenElection broken) {
+    void aDecisionThatLacksARuleIsCaught(BrokenFailoverRules broken) {
         assertThat(Simulation.firstFailing(1, ENOUGH_TO_BREAK, broken)).isPresent();
     }
 
     @Test
     void aSeedGivesTheSameRunAgain() {
-        Optional<Long> failing = Simulation.firstFailing(1, ENOUGH_TO_BREAK, BrokenElection.WITHOUT_ROLE);
+        Optional<Long> failing = Simulation.firstFailing(1, ENOUGH_TO_BREAK, BrokenFailoverRules.WITHOUT_ROLE);
         Schedule schedule = Schedule.of(failing.orElseThrow());
 
-        assertThat(Simulation.failure(schedule, BrokenElection.WITHOUT_ROLE))
+        assertThat(Simulation.failure(schedule, BrokenFailoverRules.WITHOUT_ROLE))
                 .isPresent()
-                .isEqualTo(Simulation.failure(schedule, BrokenElection.WITHOUT_ROLE));
+                .isEqualTo(Simulation.failure(schedule, BrokenFailoverRules.WITHOUT_ROLE));
     }
 
     @Test
     void whatIsPrintedIsTheSmallestThatFailsInTheSameWay() {
-        Optional<Long> failing = Simulation.firstFailing(1, ENOUGH_TO_BREAK, BrokenElection.WITHOUT_COUNTING_VOTES);
+        Optional<Long> failing =
+                Simulation.firstFailing(1, ENOUGH_TO_BREAK, BrokenFailoverRules.WITHOUT_COUNTING_VOTES);
         Schedule schedule = Schedule.of(failing.orElseThrow());
 
-        Schedule small = Simulation.shrunk(schedule, BrokenElection.WITHOUT_COUNTING_VOTES);
+        Schedule small = Simulation.shrunk(schedule, BrokenFailoverRules.WITHOUT_COUNTING_VOTES);
 
-        Optional<Character> broken =
-                Simulation.failure(small, BrokenElection.WITHOUT_COUNTING_VOTES).map(message -> message.charAt(0));
+        Optional<Character> broken = Simulation.failure(small, BrokenFailoverRules.WITHOUT_COUNTING_VOTES)
+                .map(message -> message.charAt(0));
         assertThat(broken).isPresent();
         assertThat(small.simpler())
-                .allSatisfy(simpler -> assertThat(Simulation.failure(simpler, BrokenElection.WITHOUT_COUNTING_VOTES)
-                                .map(message -> message.charAt(0)))
-                        .isNotEqualTo(broken));
+                .allSatisfy(
+                        simpler -> assertThat(Simulation.failure(simpler, BrokenFailoverRules.WITHOUT_COUNTING_VOTES)
+                                        .map(message -> message.charAt(0)))
+                                .isNotEqualTo(broken));
     }
 }

@@ -270,7 +270,7 @@ class SentinelPrimaryStateTest {
     }
 
     @Test
-    void aConfirmationAtALaterEpochIsRememberedAndOneAtTheSameIsNoNews() {
+    void aConfirmationAtALaterEpochIsRememberedAndOneAtTheSameIsNoChange() {
         FailoverFixture scene = FailoverFixture.calm();
         LastPrimaryDecision before = scene.follower().lastDecision();
 

@@ -33,7 +33,7 @@ final class SimulatedOutrider {
     private final World world;
     private final Directory directory;
     private final TrackedService tracked;
-    private final BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election;
+    private final BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules;
     private final Witness witness;
     private final List<SentinelLink> links = new ArrayList<>();
     private final long[] asked;
@@ -48,13 +48,13 @@ final class SimulatedOutrider {
             World world,
             Directory directory,
             TrackedService tracked,
-            BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election,
+            BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules,
             Witness witness) {
         this.id = id;
         this.world = world;
         this.directory = directory;
         this.tracked = tracked;
-        this.election = election;
+        this.rules = rules;
         this.witness = witness;
         asked = new long[world.redis().size()];
         answered = new long[world.redis().size()];
@@ -114,7 +114,7 @@ final class SimulatedOutrider {
 
     void step(SentinelObservation observation) {
         SentinelPrimaryState before = follower;
-        follower = follower.next(observation, election);
+        follower = follower.next(observation, rules);
         witness.stepped(this, observation, before, follower);
         if (observation instanceof SentinelObservation.Viewed seen) {
             seen.others().forEach(this::discover);
@@ -122,7 +122,7 @@ final class SimulatedOutrider {
     }
 
     private void discover(SentinelId other, Endpoint address) {
-        boolean known = links.size() >= MAX_LINKS && !follower.roster().places(other, address)
+        boolean known = links.size() >= MAX_LINKS && !follower.quorum().places(other, address)
                 || follower.heard().containsKey(other) && !directory.dialsTwice()
                 || links.stream().anyMatch(link -> link.address().equals(address));
         if (!known && directory.nodeAt(address) >= 0) {

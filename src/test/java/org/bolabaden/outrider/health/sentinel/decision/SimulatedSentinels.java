@@ -65,7 +65,7 @@ public final class SimulatedSentinels {
                             world,
                             directory,
                             tracked,
-                            credulous ? BrokenElection.WITH_A_MAJORITY_OF_ONE : FailoverRules::decide,
+                            credulous ? BrokenFailoverRules.WITH_A_MAJORITY_OF_ONE : FailoverRules::decide,
                             invariants));
             if (schedule.silent() >= 0) {
                 world.wires().silence(schedule.silent(), world.nodeOfOutrider(i));
@@ -124,7 +124,7 @@ public final class SimulatedSentinels {
     }
 
     /** What that node's follower must not forget, as it writes it. */
-    public PrimaryStateFile memory(int node) {
+    public PrimaryStateFile saved(int node) {
         return new PrimaryStateFile(
                 Map.of(SERVICE, SavedPrimary.of(world.outriders().get(node).follower())));
     }
@@ -133,9 +133,9 @@ public final class SimulatedSentinels {
     public void restart(int node, Path file) {
         LastPrimaryDecision found;
         try {
-            PrimaryStateFile memory = PrimaryStateFile.read(file);
-            found = memory.services().containsKey(SERVICE)
-                    ? memory.services().get(SERVICE).lastDecision()
+            PrimaryStateFile saved = PrimaryStateFile.read(file);
+            found = saved.services().containsKey(SERVICE)
+                    ? saved.services().get(SERVICE).lastDecision()
                     : LastPrimaryDecision.NONE;
         } catch (IOException unreadable) {
             found = LastPrimaryDecision.NONE;

@@ -32,7 +32,7 @@ final class Simulation {
     private final World world;
     private final Invariants invariants;
 
-    Simulation(Schedule schedule, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election) {
+    Simulation(Schedule schedule, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         this.schedule = schedule;
         Random random = new Random(schedule.seed());
         world = new World(schedule, random);
@@ -41,7 +41,7 @@ final class Simulation {
         TrackedService tracked =
                 new TrackedService(SERVICE, World.MASTER, directory.configured(), listed(), schedule.isolationTime());
         for (int i = 0; i < schedule.outriders(); i++) {
-            world.outriders().add(new SimulatedOutrider(i, world, directory, tracked, election, invariants));
+            world.outriders().add(new SimulatedOutrider(i, world, directory, tracked, rules, invariants));
             if (schedule.silent() >= 0) {
                 world.wires().silence(schedule.silent(), world.nodeOfOutrider(i));
             }
@@ -50,8 +50,8 @@ final class Simulation {
     }
 
     /** Runs it. */
-    static Result run(Schedule schedule, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election) {
-        return new Simulation(schedule, election).run();
+    static Result run(Schedule schedule, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
+        return new Simulation(schedule, rules).run();
     }
 
     private Map<Endpoint, BackendId> listed() {
@@ -127,21 +127,21 @@ final class Simulation {
             if (outrider.offered() != expected) {
                 throw new Invariants.Violation("6 " + World.redisAt(primary) + " is agreed on and not offered: "
                         + outrider.follower().primary() + "; "
-                        + outrider.follower().ruling() + "; "
+                        + outrider.follower().decision() + "; "
                         + outrider.follower().lastDecision() + "; roster "
-                        + outrider.follower().roster().size());
+                        + outrider.follower().quorum().size());
             }
         }
     }
 
     /** The simplest schedule that still fails in the same way. */
-    static Schedule shrunk(Schedule failing, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election) {
+    static Schedule shrunk(Schedule failing, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         Schedule best = failing;
-        Optional<Character> how = failure(best, election).map(message -> message.charAt(0));
+        Optional<Character> how = failure(best, rules).map(message -> message.charAt(0));
         boolean better = true;
         while (better) {
             Optional<Schedule> next = best.simpler().stream()
-                    .filter(simpler -> failure(simpler, election)
+                    .filter(simpler -> failure(simpler, rules)
                             .map(message -> message.charAt(0))
                             .equals(how))
                     .findFirst();
@@ -153,9 +153,9 @@ final class Simulation {
 
     /** What it breaks; empty: nothing. */
     static Optional<String> failure(
-            Schedule schedule, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election) {
+            Schedule schedule, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         try {
-            run(schedule, election);
+            run(schedule, rules);
             return Optional.empty();
         } catch (Invariants.Violation violation) {
             return Optional.of(String.valueOf(violation.getMessage()));
@@ -164,10 +164,10 @@ final class Simulation {
 
     /** The first seed of those that breaks something. */
     static Optional<Long> firstFailing(
-            long from, int count, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election) {
+            long from, int count, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         return IntStream.range(0, count)
                 .mapToObj(i -> from + i)
-                .filter(seed -> failure(Schedule.of(seed), election).isPresent())
+                .filter(seed -> failure(Schedule.of(seed), rules).isPresent())
                 .findFirst();
     }
 }

@@ -51,7 +51,7 @@ class FailoverRisksTest {
     private boolean refusingLogins;
     private final List<Endpoint> lagging = new ArrayList<>();
     private long fullCopies;
-    private PrimaryInfo facts = PrimaryInfo.NONE;
+    private PrimaryInfo primaryInfo = PrimaryInfo.NONE;
 
     @BeforeEach
     void threeHosts() {
@@ -126,13 +126,13 @@ class FailoverRisksTest {
                 servers.stream().map(this::status).toList(),
                 roles,
                 unpromotable,
-                facts.withReplicas(
+                primaryInfo.withReplicas(
                         new AttachedReplicas(attached, 0, refusingLogins, lagging, List.of(0L, fullCopies))));
     }
 
     private void assertOneRisk(String... words) {
         assertThat(readiness().risks())
-                .map(risk -> risk.title() + ": " + risk.why() + ". " + risk.next())
+                .map(risk -> risk.title() + ": " + risk.why() + ". " + risk.remedy())
                 .singleElement()
                 .asString()
                 .contains(words);
@@ -291,10 +291,10 @@ class FailoverRisksTest {
     }
 
     private List<String> causesAfter(int seconds) {
-        FailoverRiskDiagnostics watch = new FailoverRiskDiagnostics();
-        watch.look(List.of(readiness()), START);
-        watch.look(List.of(readiness()), START.plusSeconds(seconds));
-        return watch.causes().stream().map(Cause::title).toList();
+        FailoverRiskDiagnostics diagnostics = new FailoverRiskDiagnostics();
+        diagnostics.check(List.of(readiness()), START);
+        diagnostics.check(List.of(readiness()), START.plusSeconds(seconds));
+        return diagnostics.causes().stream().map(Cause::title).toList();
     }
 
     @Test
@@ -436,17 +436,17 @@ class FailoverRisksTest {
 
     @Test
     void aRiskBecomesACauseWhenItHasLastedFiveSecondsWithoutABreak() {
-        FailoverRiskDiagnostics watch = new FailoverRiskDiagnostics();
+        FailoverRiskDiagnostics diagnostics = new FailoverRiskDiagnostics();
         stops(sentinel(2), "connection refused");
 
-        watch.look(List.of(readiness()), START);
-        watch.look(List.of(), START.plusSeconds(1));
-        watch.look(List.of(readiness()), START.plusSeconds(2));
-        watch.look(List.of(readiness()), START.plusSeconds(6));
-        assertThat(watch.causes()).isEmpty();
+        diagnostics.check(List.of(readiness()), START);
+        diagnostics.check(List.of(), START.plusSeconds(1));
+        diagnostics.check(List.of(readiness()), START.plusSeconds(2));
+        diagnostics.check(List.of(readiness()), START.plusSeconds(6));
+        assertThat(diagnostics.causes()).isEmpty();
 
-        watch.look(List.of(readiness()), START.plusSeconds(7));
-        assertThat(watch.causes()).singleElement().returns(START.plusSeconds(2), Cause::since);
+        diagnostics.check(List.of(readiness()), START.plusSeconds(7));
+        assertThat(diagnostics.causes()).singleElement().returns(START.plusSeconds(2), Cause::since);
     }
 
     @ParameterizedTest
@@ -462,7 +462,8 @@ class FailoverRisksTest {
         "0,used_memory:11 maxmemory:0 maxmemory_policy:noeviction,false"
     })
     void aPrimaryThatRefusesWritesTakesItsServiceDown(int needed, String info, boolean down) {
-        facts = facts.withMinReplicas(Optional.of(new MinReplicas(needed, 2)))
+        primaryInfo = primaryInfo
+                .withMinReplicas(Optional.of(new MinReplicas(needed, 2)))
                 .withLimits(WriteRefusalConditions.parse(("#Server " + info + " ").replace(" ", "\r\n")));
 
         assertThat(readiness().risks())
@@ -473,7 +474,8 @@ class FailoverRisksTest {
     @Test
     void aPrimaryJustBelowItsLimitOfClientsIsDownOnlyWhileItRejectsMore() {
         assertThat(Stream.of(7, 9, 9).map(rejected -> {
-                    facts = facts.withLimits(WriteRefusalConditions.parse("rejected_connections:" + rejected + "\r\n"));
+                    primaryInfo = primaryInfo.withLimits(
+                            WriteRefusalConditions.parse("rejected_connections:" + rejected + "\r\n"));
                     return readiness().risks().stream()
                             .anyMatch(risk -> risk.title().endsWith("refuses new clients"));
                 }))

@@ -27,11 +27,11 @@ class SentinelObservationSequencerTest {
 
     private final List<SentinelObservation> passed = new ArrayList<>();
     private boolean room = true;
-    private final SentinelObservationSequencer relay =
+    private final SentinelObservationSequencer sequencer =
             new SentinelObservationSequencer(PLACE, observation -> room && passed.add(observation));
 
     private boolean viewed(SentinelId id) {
-        return relay.viewed(NOW, id, VIEW, Map.of());
+        return sequencer.viewed(NOW, id, VIEW, Map.of());
     }
 
     private List<String> kinds() {
@@ -42,7 +42,7 @@ class SentinelObservationSequencerTest {
 
     @Test
     void whatIsPublishedBeforeTheFirstViewComesAfterIt() {
-        relay.heard(NOW, ID, VOTE);
+        sequencer.heard(NOW, ID, VOTE);
         assertThat(passed).isEmpty();
 
         viewed(ID);
@@ -52,18 +52,18 @@ class SentinelObservationSequencerTest {
 
     @Test
     void aLossIsToldOnceAndOnlyOfOneThatWasShown() {
-        relay.lost(NOW);
+        sequencer.lost(NOW);
         viewed(ID);
-        relay.lost(NOW);
-        relay.lost(NOW);
+        sequencer.lost(NOW);
+        sequencer.lost(NOW);
 
         assertThat(kinds()).containsExactly("Viewed", "Lost");
     }
 
     @Test
     void whatWasPublishedBeforeALossIsNotToldAfterIt() {
-        relay.heard(NOW, ID, VOTE);
-        relay.lost(NOW);
+        sequencer.heard(NOW, ID, VOTE);
+        sequencer.lost(NOW);
         viewed(ID);
 
         assertThat(kinds()).containsExactly("Viewed");
@@ -81,7 +81,7 @@ class SentinelObservationSequencerTest {
     void aLossThatFindsNoRoomComesBeforeAnythingElse() {
         viewed(ID);
         room = false;
-        relay.lost(NOW);
+        sequencer.lost(NOW);
         assertThat(viewed(ID)).isFalse();
         room = true;
 
@@ -94,7 +94,7 @@ class SentinelObservationSequencerTest {
     void aVoteThatFindsNoRoomIsToldWithTheNextView() {
         viewed(ID);
         room = false;
-        assertThat(relay.heard(NOW, ID, VOTE)).isFalse();
+        assertThat(sequencer.heard(NOW, ID, VOTE)).isFalse();
         room = true;
 
         viewed(ID);
@@ -105,7 +105,7 @@ class SentinelObservationSequencerTest {
     @Test
     void noMoreIsHeldThanAFewFailovers() {
         for (int i = 0; i < 10_000; i++) {
-            relay.heard(NOW, ID, VOTE);
+            sequencer.heard(NOW, ID, VOTE);
         }
 
         viewed(ID);

@@ -53,11 +53,11 @@ class WrongTokenRateLimitTest {
     @Test
     void manyAddressesTakeABoundedMemoryAndTheOneThatGoesOnIsKept() {
         fail("10.8.0.9", WrongTokenRateLimit.AT_ONCE, NOON);
-        for (int i = 0; i < 10 * WrongTokenRateLimit.MAX; i++) {
+        for (int i = 0; i < 10 * WrongTokenRateLimit.MAX_ADDRESSES; i++) {
             attempts.failed("10." + (100 + i / 65_536) + "." + i / 256 % 256 + "." + i % 256, NOON);
             assertThat(attempts.isExhausted("10.8.0.9", NOON)).isTrue();
         }
 
-        assertThat(attempts.remembered()).isEqualTo(WrongTokenRateLimit.MAX);
+        assertThat(attempts.remembered()).isEqualTo(WrongTokenRateLimit.MAX_ADDRESSES);
     }
 }

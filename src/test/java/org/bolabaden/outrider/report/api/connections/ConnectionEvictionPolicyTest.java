@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Test;
 
 /** Which connection is evicted when a new client connects and all slots are taken. */
 class ConnectionEvictionPolicyTest {
-    private final ConnectionEvictionPolicy<String> places = new ConnectionEvictionPolicy<>(8, 3);
+    private final ConnectionEvictionPolicy<String> policy = new ConnectionEvictionPolicy<>(8, 3);
 
     private Optional<String> enter(String address, String who) {
-        return places.enter(address, who);
+        return policy.enter(address, who);
     }
 
     @Test
@@ -34,15 +34,15 @@ class ConnectionEvictionPolicyTest {
     @Test
     void whoHasShownWhoHeIsStays() {
         enter("10.8.0.9", "operator");
-        places.prove("operator");
+        policy.prove("operator");
         enter("10.8.0.9", "second");
         enter("10.8.0.9", "third");
 
         assertThat(enter("10.8.0.9", "fourth")).contains("second");
-        places.prove("third");
-        places.prove("fourth");
+        policy.prove("third");
+        policy.prove("fourth");
         assertThat(enter("10.8.0.9", "fifth")).as("none is left to take").contains("fifth");
-        places.leave("operator");
+        policy.leave("operator");
         assertThat(enter("10.8.0.9", "sixth")).isEmpty();
     }
 
@@ -66,12 +66,12 @@ class ConnectionEvictionPolicyTest {
         enter("10.8.0.9", "first");
         enter("10.8.0.9", "second");
         enter("10.8.0.9", "third");
-        places.leave("second");
-        places.leave("second");
+        policy.leave("second");
+        policy.leave("second");
 
         assertThat(enter("10.8.0.9", "fourth")).isEmpty();
         assertThat(enter("10.8.0.9", "fifth")).contains("first");
-        places.prove("first");
+        policy.prove("first");
         assertThat(enter("10.8.0.9", "sixth")).as("who has gone proves nothing").contains("third");
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Callers of a server that answers when the test says so. */
 class GetRequestConcurrencyLimitTest {
     private final Vertx vertx = Vertx.vertx();
-    private final GetRequestConcurrencyLimit turns = new GetRequestConcurrencyLimit(vertx);
+    private final GetRequestConcurrencyLimit limit = new GetRequestConcurrencyLimit(vertx);
     private final Queue<RoutingContext> begun = new ConcurrentLinkedQueue<>();
     private final List<Socket> callers = new ArrayList<>();
     private HttpServer server;
@@ -28,7 +28,7 @@ class GetRequestConcurrencyLimitTest {
     @BeforeEach
     void listen() {
         Router router = Router.router(vertx);
-        router.route().handler(turns::await);
+        router.route().handler(limit::await);
         router.route().handler(begun::add);
         server = vertx.createHttpServer()
                 .requestHandler(router)

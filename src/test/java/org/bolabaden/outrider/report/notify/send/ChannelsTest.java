@@ -138,7 +138,7 @@ class ChannelsTest {
     }
 
     @Test
-    void anAlertFiresUntilItsProblemIsOverThoughItsEventChanged() throws Exception {
+    void anAlertFiresUntilItsFaultIsOverThoughItsEventChanged() throws Exception {
         int port = FreePorts.next();
         Files.writeString(
                 directory.resolve("alertmanager.yml"), "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n");
@@ -170,7 +170,7 @@ class ChannelsTest {
         Pki.Issued own = pki.issue("mail");
         String written =
                 "ca: %s, email: {server: \"127.0.0.1:%d\", user: me, password_file: password, from: a@example.org, to: [b@example.org]}"
-                        .formatted(pki.authority(), port);
+                        .formatted(pki.ca(), port);
         try (RunningServer mail = new RunningServer(
                 directory,
                 port,
@@ -185,7 +185,7 @@ class ChannelsTest {
             assertThat(mail.log()).contains("@all\\r\\n").doesNotContain("\\r\\r", "was sent a token");
 
             Files.writeString(directory.resolve("password"), "expired");
-            assertThat(deliver(written).words()).contains("535", "password_file");
+            assertThat(deliver(written).text()).contains("535", "password_file");
         }
     }
 

@@ -41,14 +41,14 @@ public final class HostileReceivers {
         secrets.secret(token);
         String body = new String(input, StandardCharsets.UTF_8);
         int status = List.of(200, 302, 429, 500, 403, 429).get(input.length % 6);
-        VertxHttpClient.Answer response =
-                new VertxHttpClient.Answer(status, body.lines().findFirst(), body);
+        VertxHttpClient.Response response =
+                new VertxHttpClient.Response(status, body.lines().findFirst(), body);
         return switch (HttpPost.judge(response)) {
             case DeliveryOutcome.Delivered taken ->
-                Reading.taken().telling(NotificationSender.told(taken.words(), secrets));
-            case DeliveryOutcome.PartlyDelivered partly -> Reading.taken().telling(partly.words());
+                Reading.taken().telling(NotificationSender.redacted(taken.text(), secrets));
+            case DeliveryOutcome.PartlyDelivered partly -> Reading.taken().telling(partly.text());
             case DeliveryOutcome.Failed failed ->
-                Reading.refused(List.of(NotificationSender.told(failed.words(), secrets)));
+                Reading.refused(List.of(NotificationSender.redacted(failed.text(), secrets)));
         };
     }
 }

@@ -39,7 +39,7 @@ class NotificationSenderTest {
     Path directory;
 
     private final ReceivingServer server = new ReceivingServer();
-    private final NotificationSender courier = new NotificationSender(vertx);
+    private final NotificationSender sender = new NotificationSender(vertx);
 
     @BeforeAll
     static void start() {
@@ -94,7 +94,7 @@ class NotificationSenderTest {
     }
 
     private DeliveryOutcome deliver(NotificationReceiver.Target target) throws InterruptedException {
-        return courier.deliver(oneDown(), receiver(target));
+        return sender.deliver(oneDown(), receiver(target));
     }
 
     @Test
@@ -184,7 +184,7 @@ class NotificationSenderTest {
                 .isInstanceOfSatisfying(
                         DeliveryOutcome.Failed.class,
                         failed -> assertThat(failed.retryAfter())
-                                .as(failed.words())
+                                .as(failed.text())
                                 .contains(Duration.ofMillis(64_570)));
     }
 
@@ -192,7 +192,7 @@ class NotificationSenderTest {
     void aRedirectIsNotFollowed() throws Exception {
         server.answers(302, Map.of("Location", server.url("/elsewhere")), "");
 
-        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).words())
+        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).text())
                 .startsWith("HTTP 302")
                 .contains("redirects");
         assertThat(server.posted()).hasSize(1);
@@ -207,15 +207,15 @@ class NotificationSenderTest {
                 Optional.of(new NotificationReceiver.Token(Optional.empty(), secret("token", "tk-9471"))),
                 Optional.empty()));
 
-        assertThat(outcome.words()).startsWith("HTTP 404: no webhook … for …").doesNotContain("sEcReT", "9471");
-        assertThat(outcome.words()).hasSizeLessThan(300);
+        assertThat(outcome.text()).startsWith("HTTP 404: no webhook … for …").doesNotContain("sEcReT", "9471");
+        assertThat(outcome.text()).hasSizeLessThan(300);
     }
 
     @Test
     void whoHangsIsGivenUp() throws Exception {
         server.hangs();
 
-        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).words())
+        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).text())
                 .isNotEmpty()
                 .matches(".*(5 s|closed|timeout).*");
     }
@@ -227,7 +227,7 @@ class NotificationSenderTest {
         assertThat(deliver(new NotificationReceiver.Slack(url("/secret-path"))))
                 .isInstanceOf(DeliveryOutcome.Failed.class)
                 .satisfies(outcome ->
-                        assertThat(outcome.words()).contains("refused").doesNotContain("secret-path"));
+                        assertThat(outcome.text()).contains("refused").doesNotContain("secret-path"));
     }
 
     @Test
@@ -235,10 +235,10 @@ class NotificationSenderTest {
         Path missing = directory.resolve("missing");
 
         assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(missing)))
-                        .words())
+                        .text())
                 .endsWith("/missing: no such file");
         assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(secret("bad", "not a url s3cret"))))
-                        .words())
+                        .text())
                 .contains("not an http:// or https:// URL")
                 .doesNotContain("s3cret");
     }
@@ -260,7 +260,7 @@ class NotificationSenderTest {
                 MailServer.isInstalled(), "aiosmtpd is absent: install the Debian package python3-aiosmtpd");
         try (MailServer smtp = new MailServer(directory)) {
             DeliveryOutcome outcome =
-                    courier.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
+                    sender.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
 
             assertThat(outcome).isInstanceOf(DeliveryOutcome.Delivered.class);
             assertThat(smtp.mails().getFirst())
@@ -269,8 +269,8 @@ class NotificationSenderTest {
                     .contains("ops@example.org")
                     .contains("Auto-Submitted: auto-generated")
                     .contains("refused <3 times>");
-            assertThat(courier.deliver(oneDown(), mail(smtp, MailTls.STARTTLS, Optional.empty(), Optional.empty()))
-                            .words())
+            assertThat(sender.deliver(oneDown(), mail(smtp, MailTls.STARTTLS, Optional.empty(), Optional.empty()))
+                            .text())
                     .containsIgnoringCase("starttls");
         }
     }
@@ -282,10 +282,10 @@ class NotificationSenderTest {
         Path certificate = certificateOf("localhost");
         try (MailServer smtp =
                 new MailServer(directory, "--tlscert", certificate.toString(), "--tlskey", key().toString())) {
-            assertThat(courier.deliver(
+            assertThat(sender.deliver(
                             oneDown(), mail(smtp, MailTls.STARTTLS, Optional.of(certificate), Optional.empty())))
                     .isInstanceOf(DeliveryOutcome.Delivered.class);
-            assertThat(courier.deliver(oneDown(), mail(smtp, MailTls.STARTTLS, Optional.empty(), Optional.empty())))
+            assertThat(sender.deliver(oneDown(), mail(smtp, MailTls.STARTTLS, Optional.empty(), Optional.empty())))
                     .isInstanceOf(DeliveryOutcome.Failed.class);
             assertThat(smtp.mails()).hasSize(1);
         }
@@ -298,7 +298,7 @@ class NotificationSenderTest {
         Path certificate = certificateOf("elsewhere.example.org");
         try (MailServer smtp =
                 new MailServer(directory, "--tlscert", certificate.toString(), "--tlskey", key().toString())) {
-            assertThat(courier.deliver(
+            assertThat(sender.deliver(
                             oneDown(), mail(smtp, MailTls.STARTTLS, Optional.of(certificate), Optional.empty())))
                     .isInstanceOf(DeliveryOutcome.Failed.class);
             assertThat(smtp.mails()).isEmpty();

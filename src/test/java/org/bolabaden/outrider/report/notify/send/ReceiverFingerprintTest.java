@@ -15,18 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** When two nodes send to the same people. */
 class ReceiverFingerprintTest {
     private static final String TOPIC = "https://ntfy.example.org/our-topic";
-    private final ReceiverFingerprint identity = new ReceiverFingerprint();
+    private final ReceiverFingerprint fingerprint = new ReceiverFingerprint();
 
     private static NotificationReceiver.Address url(String text) {
         return new NotificationReceiver.Address.Written(URI.create(text));
     }
 
     private Optional<String> ntfy(NotificationReceiver.Address address) {
-        return identity.of(new NotificationReceiver.Ntfy(address, Optional.empty(), List.of(), Optional.empty()));
+        return fingerprint.of(new NotificationReceiver.Ntfy(address, Optional.empty(), List.of(), Optional.empty()));
     }
 
     private Optional<String> channel(NotificationReceiver.Messenger service, Path token, String room) {
-        return identity.of(new NotificationReceiver.Channel(service, url(TOPIC), Optional.of(token), room));
+        return fingerprint.of(new NotificationReceiver.Channel(service, url(TOPIC), Optional.of(token), room));
     }
 
     @Test
@@ -56,9 +56,9 @@ class ReceiverFingerprintTest {
 
     @Test
     void webhooksAndAlertmanagerAreNeverShared() {
-        assertThat(identity.of(new NotificationReceiver.Webhook(url(TOPIC), Optional.empty(), Optional.empty())))
+        assertThat(fingerprint.of(new NotificationReceiver.Webhook(url(TOPIC), Optional.empty(), Optional.empty())))
                 .isEmpty();
-        assertThat(identity.of(new NotificationReceiver.Channel(
+        assertThat(fingerprint.of(new NotificationReceiver.Channel(
                         NotificationReceiver.Messenger.ALERTMANAGER, url(TOPIC), Optional.empty(), "")))
                 .isEmpty();
     }

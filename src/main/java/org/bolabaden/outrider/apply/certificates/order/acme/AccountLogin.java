@@ -26,17 +26,17 @@ final class AccountLogin {
 
     private AccountLogin() {}
 
-    static Login at(AcmeClient ca, AcmeSession session) throws AcmeException, OrderException {
-        if (ca.accountUrl().isPresent()) {
-            return session.session().login(AcmeSession.url(ca.accountUrl().get()), ca.account());
+    static Login at(AcmeClient client, AcmeSession session) throws AcmeException, OrderException {
+        if (client.accountUrl().isPresent()) {
+            return session.session().login(AcmeSession.url(client.accountUrl().get()), client.account());
         }
-        if (ca.external().isEmpty()) {
-            return withContact(ca).createLogin(session.session());
+        if (client.external().isEmpty()) {
+            return withContact(client).createLogin(session.session());
         }
         try {
-            return bind(withContact(ca), ca.external().get(), session);
+            return bind(withContact(client), client.external().get(), session);
         } catch (OrderException refusal) {
-            Optional<Login> existing = lookUp(ca, session);
+            Optional<Login> existing = lookUp(client, session);
             if (existing.isEmpty()) {
                 throw refusal;
             }
@@ -44,16 +44,19 @@ final class AccountLogin {
         }
     }
 
-    private static AccountBuilder withContact(AcmeClient ca) {
-        return new AccountBuilder().addEmail(ca.email()).agreeToTermsOfService().useKeyPair(ca.account());
+    private static AccountBuilder withContact(AcmeClient client) {
+        return new AccountBuilder()
+                .addEmail(client.email())
+                .agreeToTermsOfService()
+                .useKeyPair(client.account());
     }
 
     /**
      * Finds an account whose binding key is spent or gone, and whose URL was not stored. step-ca refuses a look-up with
      * a contact, and ZeroSSL one without.
      */
-    private static Optional<Login> lookUp(AcmeClient ca, AcmeSession session) throws AcmeException {
-        for (AccountBuilder form : List.of(new AccountBuilder().useKeyPair(ca.account()), withContact(ca))) {
+    private static Optional<Login> lookUp(AcmeClient client, AcmeSession session) throws AcmeException {
+        for (AccountBuilder form : List.of(new AccountBuilder().useKeyPair(client.account()), withContact(client))) {
             try {
                 return Optional.of(form.onlyExisting().createLogin(session.session()));
             } catch (AcmeServerException refusal) {

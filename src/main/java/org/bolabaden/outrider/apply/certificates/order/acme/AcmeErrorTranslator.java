@@ -55,7 +55,7 @@ public final class AcmeErrorTranslator {
                 thrown.getCause() == null
                         ? new OrderException(
                                 reached,
-                                ca + " failed: " + line(VertxHttpClient.words(thrown)),
+                                ca + " failed: " + line(VertxHttpClient.describe(thrown)),
                                 CHECK_REACHABILITY,
                                 retryAfter)
                         : of(thrown.getCause(), directory, reached, retryAfter);

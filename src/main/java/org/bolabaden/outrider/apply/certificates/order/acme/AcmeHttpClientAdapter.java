@@ -32,19 +32,19 @@ final class AcmeHttpClientAdapter extends HttpClient {
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final SSLContext tls;
-    private final BlockingHttpClient caller;
+    private final BlockingHttpClient http;
     private final Duration perRequest;
     private final Deadline deadline;
 
     /** Creates a client whose requests all end by {@code deadline}. */
     AcmeHttpClientAdapter(SSLContext tls, Duration perRequest, Deadline deadline) {
         this.tls = tls;
-        this.caller = new BlockingHttpClient(tls::getSocketFactory, MAX_RESPONSE);
+        this.http = new BlockingHttpClient(tls::getSocketFactory, MAX_RESPONSE);
         this.perRequest = perRequest;
         this.deadline = deadline;
     }
 
-    private record Answer<T>(HttpRequest request, URI uri, int statusCode, HttpHeaders headers, T body)
+    private record BufferedResponse<T>(HttpRequest request, URI uri, int statusCode, HttpHeaders headers, T body)
             implements HttpResponse<T> {
         @Override
         public Optional<HttpResponse<T>> previousResponse() {
@@ -72,10 +72,10 @@ final class AcmeHttpClientAdapter extends HttpClient {
         Deadline due = perRequest.compareTo(deadline.remaining()) < 0 ? Deadline.after(perRequest) : deadline;
         URI url = request.uri();
         for (int redirects = 0; ; redirects++) {
-            BlockingHttpClient.Response response = caller.call(request.method(), url, headers, body, due);
+            BlockingHttpClient.Response response = http.call(request.method(), url, headers, body, due);
             Optional<URI> next = redirect(request, url, response);
             if (next.isEmpty() || redirects == MAX_REDIRECTS) {
-                return answer(request, url, response, handler);
+                return toResponse(request, url, response, handler);
             }
             url = next.get();
         }
@@ -97,7 +97,7 @@ final class AcmeHttpClientAdapter extends HttpClient {
         }
     }
 
-    private static <T> HttpResponse<T> answer(
+    private static <T> HttpResponse<T> toResponse(
             HttpRequest request, URI url, BlockingHttpClient.Response response, HttpResponse.BodyHandler<T> handler) {
         HttpHeaders headers = HttpHeaders.of(response.headers(), (name, value) -> true);
         HttpResponse.BodySubscriber<T> reader = handler.apply(new Head(response.status(), headers, Version.HTTP_1_1));
@@ -111,7 +111,7 @@ final class AcmeHttpClientAdapter extends HttpClient {
         });
         reader.onNext(List.of(response.body()));
         reader.onComplete();
-        return new Answer<>(
+        return new BufferedResponse<>(
                 request,
                 url,
                 response.status(),

@@ -65,20 +65,20 @@ public final class AcmeOrder {
     /** Places the order, and publishes the responses to its challenges. The CA counts no validation yet. */
     static AcmeOrder place(
             AcmeSession session,
-            AcmeClient ca,
+            AcmeClient client,
             CertificateNames names,
             Optional<String> replaces,
             Optional<OrderHandle> earlier,
             ChallengeSolver solver)
             throws OrderException, InterruptedException {
         try {
-            Login login = AccountLogin.at(ca, session);
+            Login login = AccountLogin.at(client, session);
             Optional<AcmeOrder> resumed =
                     earlier.isPresent() ? resumed(session, login, earlier.get(), solver) : Optional.empty();
             AcmeOrder placed = resumed.isPresent()
                     ? resumed.get()
                     : new AcmeOrder(session, names, create(session, login, names, replaces), AcmeKeyPairs.fresh());
-            placed.publishAnswers(solver);
+            placed.publishResponses(solver);
             return placed;
         } catch (AcmeException | RuntimeException failed) {
             throw session.failure(failed, Kind.LOCAL);
@@ -116,10 +116,10 @@ public final class AcmeOrder {
                                 && !one.getType().equals(type));
     }
 
-    static Optional<Issued> collect(AcmeSession session, AcmeClient ca, OrderHandle handle, NodeName node)
+    static Optional<Issued> collect(AcmeSession session, AcmeClient client, OrderHandle handle, NodeName node)
             throws OrderException {
         try {
-            AcmeOrder slow = fetched(session, AccountLogin.at(ca, session), handle);
+            AcmeOrder slow = fetched(session, AccountLogin.at(client, session), handle);
             slow.finalizeIfReady();
             requireNotInvalid(slow.order, slow.order::getError);
             return slow.order.getStatus() == Status.VALID ? Optional.of(slow.issued(node)) : Optional.empty();
@@ -186,7 +186,7 @@ public final class AcmeOrder {
         }
     }
 
-    private void publishAnswers(ChallengeSolver solver) throws OrderException, InterruptedException {
+    private void publishResponses(ChallengeSolver solver) throws OrderException, InterruptedException {
         List<ChallengeSolver.Asked> asked = new ArrayList<>();
         for (Authorization authorization : order.getAuthorizations()) {
             if (authorization.getStatus() != Status.VALID) {
@@ -219,7 +219,7 @@ public final class AcmeOrder {
         try {
             CertificateWithKey issued = CertificateWithKey.of(
                     order.getCertificate().getCertificateChain(), key.getPrivate(), CertificateOrigin.orderedBy(node));
-            if (!issued.facts().names().equals(names)) {
+            if (!issued.metadata().names().equals(names)) {
                 throw OrderException.lost("the CA issued a certificate for other names");
             }
             return new Issued(issued, order.getJSON().contains("replaces"));
@@ -245,7 +245,7 @@ public final class AcmeOrder {
             }
             Thread.sleep(pause);
             resource.fetch();
-            pause = TimeMinMax.least(MAX_PAUSE, session.retryAfter().orElse(pause.multipliedBy(2)));
+            pause = TimeMinMax.min(MAX_PAUSE, session.retryAfter().orElse(pause.multipliedBy(2)));
         }
     }
 

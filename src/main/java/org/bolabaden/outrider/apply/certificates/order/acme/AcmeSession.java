@@ -31,7 +31,7 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 /** One session with the CA. It holds no connection, and sends nothing after its deadline. */
 final class AcmeSession {
     // Traefik gives a whole request as long, of which 30 s for the response to begin.
-    private static final Duration REQUEST = Duration.ofMinutes(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
 
     private final URI directory;
     private final Session session;
@@ -56,9 +56,9 @@ final class AcmeSession {
      *
      * @param caFile the CAs that signed the CA's server certificate; empty for the system's CAs
      */
-    AcmeSession(URI directory, Optional<Path> caFile, Duration max) throws OrderException {
+    AcmeSession(URI directory, Optional<Path> caFile, Duration timeout) throws OrderException {
         this.directory = directory;
-        HttpClient client = new AcmeHttpClientAdapter(trusting(caFile), REQUEST, Deadline.after(max));
+        HttpClient client = new AcmeHttpClientAdapter(trusting(caFile), REQUEST_TIMEOUT, Deadline.after(timeout));
         session = new Session(directory, new GenericAcmeProvider() {
             @Override
             public HttpClient createHttpClient(NetworkSettings ignored) {
@@ -71,7 +71,7 @@ final class AcmeSession {
             }
         });
         session.setLocale(Locale.ENGLISH);
-        session.networkSettings().setTimeout(REQUEST);
+        session.networkSettings().setTimeout(REQUEST_TIMEOUT);
         session.networkSettings().setCompressionEnabled(false);
     }
 

@@ -24,7 +24,7 @@ public final class Http01SelfTest {
     // The proxies have usually loaded their routers by this time.
     private final Deadline loaded;
     private final FutureTask<Http01SelfTestResult> task = new FutureTask<>(this::test);
-    private volatile Optional<String> finding = Optional.empty();
+    private volatile Optional<String> fault = Optional.empty();
 
     /**
      * Prepares the test.
@@ -71,7 +71,7 @@ public final class Http01SelfTest {
 
     private Http01SelfTestResult fetch(List<InetAddress> all, List<InetAddress> left) throws InterruptedException {
         Http01SelfTestResult result = new Http01SelfTestResult(name, all, fetcher.misses(name, left, thumbprint));
-        finding = result.finding();
+        fault = result.fault();
         return result;
     }
 
@@ -85,8 +85,8 @@ public final class Http01SelfTest {
     }
 
     /** Returns what the test has found wrong so far, with its remedy. */
-    public Optional<String> finding() {
-        return finding;
+    public Optional<String> fault() {
+        return fault;
     }
 
     /** Returns the result, or empty while the test runs. */

@@ -77,7 +77,7 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
         String where = text(
                 blamed.stream().filter(miss -> miss.status() == first.status()).map(Miss::address));
         if (!first.answered()) {
-            return noAnswer(where);
+            return noResponse(where);
         }
         String remedy = first.redirected()
                 ? "if that address is one of your nodes, set allowACMEByPass: true at its Traefik's HTTP entry point;"
@@ -93,19 +93,19 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
      * Returns what is wrong already at the first try. A wrong response is not, because the proxies may still be loading
      * their routers.
      */
-    Optional<String> finding() {
+    Optional<String> fault() {
         String silent = text(misses.stream().filter(miss -> !miss.answered()).map(Miss::address));
         if (addresses.isEmpty()) {
             return Optional.of(noAddress());
         }
-        return silent.isEmpty() ? Optional.empty() : Optional.of(noAnswer(silent));
+        return silent.isEmpty() ? Optional.empty() : Optional.of(noResponse(silent));
     }
 
     private String noAddress() {
         return name + " has no address in DNS: give it an A or AAAA record for each node";
     }
 
-    private static String noAnswer(String where) {
+    private static String noResponse(String where) {
         return "no answer comes from port 80 of " + where + ": open that port, or take that address out of DNS";
     }
 

@@ -46,7 +46,7 @@ public record Http01TokenFetcher(VertxHttpClient http, HostResolver.Lookup looku
         }
     }
 
-    private record Fetched(VertxHttpClient.Answer response, boolean redirected) {}
+    private record Fetched(VertxHttpClient.Response response, boolean redirected) {}
 
     public static Http01TokenFetcher ofTheMachine(Vertx vertx) {
         return new Http01TokenFetcher(
@@ -102,7 +102,8 @@ public record Http01TokenFetcher(VertxHttpClient http, HostResolver.Lookup looku
                         : Future.succeededFuture(new Fetched(response, false)));
     }
 
-    private Future<VertxHttpClient.Answer> send(String scheme, String name, InetAddress address, int at, String token) {
+    private Future<VertxHttpClient.Response> send(
+            String scheme, String name, InetAddress address, int at, String token) {
         RequestOptions request = VertxHttpClient.request(
                         HttpMethod.GET, URI.create(scheme + "://" + name + AcmeChallengeRelayRouters.PATH + token))
                 .setServer(SocketAddress.inetSocketAddress(at, HostResolver.text(address)));

@@ -24,7 +24,7 @@ public final class RenewalInfoPoller {
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
 
-    private final AcmeClient ca;
+    private final AcmeClient client;
     private final AcmeServerClock clock;
     private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
     // For each certificate, the time at which the CA is next asked for its renewal window.
@@ -33,8 +33,8 @@ public final class RenewalInfoPoller {
     private long askedAt = System.nanoTime();
     private Instant askedWhen = Instant.EPOCH;
 
-    public RenewalInfoPoller(AcmeClient ca, AcmeServerClock clock) {
-        this.ca = ca;
+    public RenewalInfoPoller(AcmeClient client, AcmeServerClock clock) {
+        this.client = client;
         this.clock = clock;
     }
 
@@ -59,7 +59,7 @@ public final class RenewalInfoPoller {
     public void askTime() throws OrderException {
         nextTime = Deadline.after(AFTER_FAILURE);
         try {
-            clock.set(ca.time());
+            clock.set(client.time());
             nextTime = Deadline.after(USUAL_PAUSE);
         } finally {
             askedAt = System.nanoTime();
@@ -73,16 +73,18 @@ public final class RenewalInfoPoller {
      * @return whether it asked
      */
     public boolean askOneWindow(List<CertificateWithKey> held) {
-        Set<String> present =
-                held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
+        Set<String> present = held.stream()
+                .map(certificate -> certificate.metadata().fingerprint())
+                .collect(Collectors.toSet());
         windows.keySet().retainAll(present);
         nextWindowRequest.keySet().retainAll(present);
         Optional<CertificateWithKey> due = held.stream()
-                .filter(one -> nextWindowRequest
-                        .getOrDefault(one.facts().fingerprint(), Deadline.now())
+                .filter(certificate -> nextWindowRequest
+                        .getOrDefault(certificate.metadata().fingerprint(), Deadline.now())
                         .hasPassed())
                 .findFirst();
-        due.ifPresent(one -> nextWindowRequest.put(one.facts().fingerprint(), Deadline.after(ask(one))));
+        due.ifPresent(certificate ->
+                nextWindowRequest.put(certificate.metadata().fingerprint(), Deadline.after(ask(certificate))));
         return due.isPresent();
     }
 
@@ -92,16 +94,18 @@ public final class RenewalInfoPoller {
      */
     private Duration ask(CertificateWithKey certificate) {
         Optional<String> id = RenewalInfoCertificateId.of(certificate.chain().getFirst());
-        if (id.isEmpty() || certificate.facts().isExpired(now())) {
+        if (id.isEmpty() || certificate.metadata().isExpired(now())) {
             return MAX_PAUSE;
         }
         try {
-            AcmeClient.Suggestion said = ca.suggestion(id.get());
-            said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
-            return TimeMinMax.greatest(
-                    MIN_PAUSE, TimeMinMax.least(said.askAgain().orElse(USUAL_PAUSE), MAX_PAUSE));
+            AcmeClient.Suggestion suggestion = client.suggestion(id.get());
+            suggestion
+                    .window()
+                    .ifPresent(window -> windows.put(certificate.metadata().fingerprint(), window));
+            return TimeMinMax.max(
+                    MIN_PAUSE, TimeMinMax.min(suggestion.askAgain().orElse(USUAL_PAUSE), MAX_PAUSE));
         } catch (OrderException unanswered) {
-            return TimeMinMax.greatest(AFTER_FAILURE, TimeMinMax.least(unanswered.retryAfter(), MAX_PAUSE));
+            return TimeMinMax.max(AFTER_FAILURE, TimeMinMax.min(unanswered.retryAfter(), MAX_PAUSE));
         }
     }
 }

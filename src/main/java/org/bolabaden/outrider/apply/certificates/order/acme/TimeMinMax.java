@@ -4,11 +4,11 @@ package org.bolabaden.outrider.apply.certificates.order.acme;
 public final class TimeMinMax {
     private TimeMinMax() {}
 
-    public static <T extends Comparable<T>> T least(T one, T other) {
+    public static <T extends Comparable<T>> T min(T one, T other) {
         return one.compareTo(other) <= 0 ? one : other;
     }
 
-    public static <T extends Comparable<T>> T greatest(T one, T other) {
+    public static <T extends Comparable<T>> T max(T one, T other) {
         return one.compareTo(other) >= 0 ? one : other;
     }
 }

@@ -34,7 +34,7 @@ public final class HostNamesNeedingCertificates {
      *
      * @param traefik the configuration of this node's Traefik, as far as it is known
      */
-    public static Set<String> of(Configuration running, RequestedNames table, TraefikConfig traefik) {
+    public static Set<String> of(Configuration running, RequestedNames requested, TraefikConfig traefik) {
         Registry registry = running.registry();
         Set<String> names = new TreeSet<>();
         for (Service service : registry.services().values()) {
@@ -46,9 +46,9 @@ public final class HostNamesNeedingCertificates {
         Map<String, List<Router>> routers = Stream.of(traefik.http(), traefik.tcp())
                 .flatMap(routing -> routing.routers().values().stream())
                 .collect(Collectors.groupingBy(Router::shortName));
-        table.rows().stream()
+        requested.rows().stream()
                 .filter(row -> row.node().map(registry::nameOf).equals(Optional.of(self)))
-                .filter(row -> needsCertificate(row, routers.getOrDefault(row.asker(), List.of())))
+                .filter(row -> needsCertificate(row, routers.getOrDefault(row.requester(), List.of())))
                 .forEach(row -> names.add(row.host().replaceFirst("\\.$", "")));
         edgesOfThisNode(running).forEach(names::add);
         running.settings().dns().ifPresent(dns -> names.addAll(dns.names()));
@@ -80,7 +80,7 @@ public final class HostNamesNeedingCertificates {
 
     private static Stream<String> hosts(Service service) {
         return service.route()
-                .map(route -> route.variants().stream()
+                .map(route -> route.routers().stream()
                         .filter(router -> router.scheme() == EntryPointScheme.HTTPS)
                         .map(router -> route.host().text()))
                 // A star for part of the first label is widened to the whole label, which covers it.

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes {@code check:}, with the keys that all kinds of check share and those of each kind. */
 public final class CheckSchema {
-    public static final ScalarSchema<Duration> INTERVAL_FORM = ScalarSchemas.duration("50ms", "1d");
-    public static final ScalarSchema<Duration> TIMEOUT_FORM = ScalarSchemas.duration("1ms", "1m");
+    public static final ScalarSchema<Duration> INTERVAL_SCHEMA = ScalarSchemas.duration("50ms", "1d");
+    public static final ScalarSchema<Duration> TIMEOUT_SCHEMA = ScalarSchemas.duration("1ms", "1m");
 
     private static final Key<CheckKind> TYPE = Key.optional(
             "type",
@@ -26,11 +26,11 @@ public final class CheckSchema {
             "The kind of check. Default: http for http services, tcp for tcp services.");
     static final Key<Duration> INTERVAL = Key.optional(
             "interval",
-            INTERVAL_FORM,
+            INTERVAL_SCHEMA,
             "The time from the start of a check to the start of the next. Default: health_checks.interval.");
     static final Key<Duration> TIMEOUT = Key.optional(
             "timeout",
-            TIMEOUT_FORM,
+            TIMEOUT_SCHEMA,
             "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
             "address",
@@ -60,7 +60,7 @@ public final class CheckSchema {
     private static final Key<List<DeclaredHealthCheck>> ANY =
             Key.optional("any", PARTS, "Like all, but only one of the checks has to pass.");
 
-    public static final Schema<DeclaredHealthCheck> FORM = FixedKeyMappingSchema.of(
+    public static final Schema<DeclaredHealthCheck> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {type: http, path: /_healthz}",
             keys(ALL, ANY, ADDRESS, PORT, INTERVAL, TIMEOUT),
             mapping -> one(mapping, parts(mapping)));
@@ -75,7 +75,7 @@ public final class CheckSchema {
 
     private static DeclaredHealthCheck one(DecodedMapping mapping, Optional<DeclaredHealthCheck.Parts> parts) {
         DeclaredHealthCheck check = new DeclaredHealthCheck(mapping.get(TYPE), mapping, parts);
-        check.kind().ifPresent(kind -> check.refuseUnfit(kind, mapping.where().errors()));
+        check.kind().ifPresent(kind -> check.refuseUnfit(kind, mapping.cursor().errors()));
         return check;
     }
 
@@ -90,11 +90,11 @@ public final class CheckSchema {
     private static Optional<DeclaredHealthCheck.Parts> parts(
             DecodedMapping mapping, Key<List<DeclaredHealthCheck>> key, HealthCheckDefinition.Several.Mode mode) {
         List<DeclaredHealthCheck> written = mapping.list(key);
-        if (written.size() > HealthCheckDefinition.Several.MAX) {
-            mapping.error(key, "too many checks, expected at most " + HealthCheckDefinition.Several.MAX);
+        if (written.size() > HealthCheckDefinition.Several.MAX_PARTS) {
+            mapping.error(key, "too many checks, expected at most " + HealthCheckDefinition.Several.MAX_PARTS);
         }
         List<DeclaredHealthCheck> parts =
-                written.stream().limit(HealthCheckDefinition.Several.MAX).toList();
+                written.stream().limit(HealthCheckDefinition.Several.MAX_PARTS).toList();
         return parts.isEmpty() ? Optional.empty() : Optional.of(new DeclaredHealthCheck.Parts(mode, parts));
     }
 }

@@ -45,7 +45,7 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValuesByKey w
      * Returns the settings that the checks under {@code all:} or {@code any:} inherit: this enclosing check's own keys,
      * with the given kind.
      */
-    public DeclaredHealthCheck ground(CheckKind actual) {
+    public DeclaredHealthCheck baseForParts(CheckKind actual) {
         return new DeclaredHealthCheck(Optional.of(actual), written, Optional.empty());
     }
 
@@ -81,7 +81,7 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValuesByKey w
                 .forEach(key -> errors.add(
                         serviceName.position(),
                         serviceName.path() + ".check." + key.name() + ": is missing for a check of type "
-                                + actual.word() + ", expected " + key.form().expected()));
+                                + actual.word() + ", expected " + key.schema().expected()));
         return actual.build(common(defaultSchedule, addressOf), written);
     }
 

@@ -25,7 +25,7 @@ final class DnsCheckSchema implements CheckKind {
             ScalarSchemas.word("a type of record", List.of(RecordType.values()), Enum::name),
             RecordType.A,
             "The type of record to ask for.");
-    private static final Key<String> RESPONSE = Key.optional(
+    private static final Key<String> ANSWER = Key.optional(
             "answer",
             ScalarSchemas.matching("an answer", "an address, a name or a text of 1 to 255 characters", "[ -~]{1,255}"),
             "The value that one of the records must have (A, AAAA, CNAME, NS, PTR, TXT). Default: any.");
@@ -44,7 +44,7 @@ final class DnsCheckSchema implements CheckKind {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(QUERY, RECORD, RESPONSE, TRANSPORT);
+        return List.of(QUERY, RECORD, ANSWER, TRANSPORT);
     }
 
     @Override
@@ -55,16 +55,16 @@ final class DnsCheckSchema implements CheckKind {
     @Override
     public void verify(DecodedValuesByKey own, ErrorCollector errors) {
         RecordType record = own.value(RECORD);
-        own.located(RESPONSE)
-                .filter(response -> !fits(response.value(), record))
-                .ifPresent(response ->
-                        errors.add(response, "does not fit a record of type " + record + ", expected " + fit(record)));
+        own.located(ANSWER)
+                .filter(answer -> !fits(answer.value(), record))
+                .ifPresent(answer ->
+                        errors.add(answer, "does not fit a record of type " + record + ", expected " + fit(record)));
     }
 
-    private static boolean fits(String response, RecordType record) {
+    private static boolean fits(String answer, RecordType record) {
         return switch (record) {
-            case A -> HostName.isAddress(response) && response.indexOf(':') < 0;
-            case AAAA -> HostName.isAddress(response) && response.indexOf(':') >= 0;
+            case A -> HostName.isAddress(answer) && answer.indexOf(':') < 0;
+            case AAAA -> HostName.isAddress(answer) && answer.indexOf(':') >= 0;
             default -> record.comparable();
         };
     }
@@ -80,6 +80,6 @@ final class DnsCheckSchema implements CheckKind {
     @Override
     public HealthCheckDefinition build(HealthCheckDefinition.Common common, DecodedValuesByKey own) {
         return new HealthCheckDefinition.Dns(
-                common, own.get(QUERY).orElse(MISSING), own.value(RECORD), own.get(RESPONSE), own.value(TRANSPORT));
+                common, own.get(QUERY).orElse(MISSING), own.value(RECORD), own.get(ANSWER), own.value(TRANSPORT));
     }
 }

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 /** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
 final class ExpectedResponseSchema {
     /** What an error message says is expected of a key whose text stands for bytes. */
-    static final String BYTES =
-            "a text of 1 to " + EscapedBytes.MAX + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for special bytes";
+    static final String BYTES = "a text of 1 to " + EscapedBytes.MAX_LENGTH
+            + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for special bytes";
 
     private static final HttpStatusCodesSchema CODES = new HttpStatusCodesSchema();
     private static final Key<HttpStatusRanges> STATUS = Key.optional(
@@ -43,7 +43,9 @@ final class ExpectedResponseSchema {
     private static final Key<Regex> BODY_REGEX = Key.optional(
             "body_regex",
             ScalarSchemas.text(
-                            "a regular expression", "an RE2 expression of 1 to " + Regex.MAX + " characters", Regex.MAX)
+                            "a regular expression",
+                            "an RE2 expression of 1 to " + Regex.MAX_LENGTH + " characters",
+                            Regex.MAX_LENGTH)
                     .map(Regex::new),
             "An RE2 expression that matches somewhere in the first 64 KiB of the body.");
     private static final Key<Map<String, ExpectedHeaderValue>> HEADERS = Key.optional(
@@ -77,11 +79,11 @@ final class ExpectedResponseSchema {
         }
     }
 
-    private static final ScalarSchema<Expected> IN_A_WORD = ScalarSchema.text(
+    private static final ScalarSchema<Expected> SHORTHAND = ScalarSchema.text(
                     "a text to expect",
                     BYTES + ", or a tilde and an RE2 expression",
                     TcpExpectation::parse,
-                    schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX))
+                    schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX_LENGTH))
             .neverShown()
             .map(text -> new Expected(Optional.empty(), Optional.of(text)));
     private static final FixedKeyMappingSchema<Expected> IN_FULL = FixedKeyMappingSchema.of(
@@ -89,7 +91,7 @@ final class ExpectedResponseSchema {
             List.of(STATUS, BODY, BODY_REGEX, HEADERS, JSON, IDENTITY),
             mapping -> new Expected(Optional.of(mapping), Optional.empty()));
     private static final Schema<Expected> EITHER =
-            new ShorthandSchema<>(IN_A_WORD, IN_FULL).then((written, cursor) -> Optional.of(withStatus(written)));
+            new ShorthandSchema<>(SHORTHAND, IN_FULL).then((written, cursor) -> Optional.of(withStatus(written)));
 
     /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
     private static final Schema<Expected> ANY = new Schema<>() {
@@ -101,9 +103,9 @@ final class ExpectedResponseSchema {
         }
 
         @Override
-        public ObjectNode schema() {
-            ObjectNode schema = EITHER.schema();
-            CODES.schema().withArray("anyOf").forEach(schema.withArray("anyOf")::add);
+        public ObjectNode jsonSchema() {
+            ObjectNode schema = EITHER.jsonSchema();
+            CODES.jsonSchema().withArray("anyOf").forEach(schema.withArray("anyOf")::add);
             return schema;
         }
 

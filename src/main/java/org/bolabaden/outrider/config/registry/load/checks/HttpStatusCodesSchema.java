@@ -44,9 +44,9 @@ final class HttpStatusCodesSchema implements Schema<HttpStatusRanges> {
     }
 
     @Override
-    public ObjectNode schema() {
-        ObjectNode node = ONE.schema();
-        node.withArray("anyOf").add(SEVERAL.schema());
+    public ObjectNode jsonSchema() {
+        ObjectNode node = ONE.jsonSchema();
+        node.withArray("anyOf").add(SEVERAL.jsonSchema());
         return JsonNodeFactory.instance.objectNode().setAll(node);
     }
 

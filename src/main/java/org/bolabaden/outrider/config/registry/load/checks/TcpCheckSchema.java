@@ -15,7 +15,7 @@ final class TcpCheckSchema implements CheckKind {
                             "a text to send",
                             ExpectedResponseSchema.BYTES,
                             EscapedBytes::parse,
-                            schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX))
+                            schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX_LENGTH))
                     // Error messages never quote the text to send, because users put passwords into it.
                     .neverShown(),
             "What to send first, with \\r, \\n, \\t and \\xHH. Without expect, any answer passes.");

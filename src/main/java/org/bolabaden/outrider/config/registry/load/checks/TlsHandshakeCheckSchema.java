@@ -29,7 +29,7 @@ final class TlsHandshakeCheckSchema implements CheckKind {
     @Override
     public void verify(DecodedValuesByKey own, ErrorCollector errors) {
         own.located(TlsOptionsSchema.TLS)
-                .filter(tls -> !tls.value().desired())
+                .filter(tls -> !tls.value().enabled())
                 .ifPresent(off -> errors.add(off, "a check of type tls needs TLS, expected true or TLS settings"));
     }
 

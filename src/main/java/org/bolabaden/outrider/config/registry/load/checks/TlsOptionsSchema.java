@@ -30,13 +30,13 @@ public final class TlsOptionsSchema {
             mapping -> new HealthCheckTlsSettings(
                     true, mapping.get(CA), mapping.get(SERVER_NAME), credentials(mapping, CERTIFICATE, KEY)));
 
-    public static final Schema<HealthCheckTlsSettings> FORM = new ShorthandSchema<>(
+    public static final Schema<HealthCheckTlsSettings> SCHEMA = new ShorthandSchema<>(
             ScalarSchemas.truth("a TLS setting")
-                    .map(desired -> desired ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
+                    .map(enabled -> enabled ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
             IN_FULL);
     static final Key<HealthCheckTlsSettings> TLS = Key.optional(
             "tls",
-            FORM,
+            SCHEMA,
             "Enables or configures TLS. Default: same as the traffic for http checks, off" + " for tcp and redis.");
 
     private TlsOptionsSchema() {}

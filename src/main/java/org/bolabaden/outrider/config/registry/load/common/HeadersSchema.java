@@ -29,7 +29,7 @@ public final class HeadersSchema {
     private static final ScalarSchema<ExpectedHeaderValue> EXPECTED = ScalarSchemas.text(
                     "a header value to match",
                     "a text of 1 to 1024 characters, or a tilde and an RE2 expression",
-                    Regex.MAX)
+                    Regex.MAX_LENGTH)
             .map(ExpectedHeaderValue::parse)
             .neverShown();
     private static final ScalarSchema<String> VALUE = new ScalarSchema<>(

@@ -14,30 +14,30 @@ import org.bolabaden.outrider.config.registry.yaml.YamlNode;
  * A schema whose values {@code registry_may} restricts. Every key of the registry that names a file, a command or a
  * host to connect to uses one.
  *
- * @param form the schema without the restriction
+ * @param inner the schema without the restriction
  * @param refusal returns why a value is not allowed, or empty if it is allowed
  */
-public record RestrictedSchema<T>(Schema<T> form, BiFunction<RegistryRightsCheck, T, Optional<String>> refusal)
+public record RestrictedSchema<T>(Schema<T> inner, BiFunction<RegistryRightsCheck, T, Optional<String>> refusal)
         implements Schema<T> {
     /** Restricts a path to the files that the registry may read. */
-    public static Schema<Path> file(Schema<Path> form) {
-        return new RestrictedSchema<>(form, RegistryRightsCheck::ofFile);
+    public static Schema<Path> file(Schema<Path> inner) {
+        return new RestrictedSchema<>(inner, RegistryRightsCheck::ofFile);
     }
 
     /** Restricts a host to those that the registry may connect to. */
-    public static Schema<String> host(Schema<String> form) {
-        return new RestrictedSchema<>(form, RegistryRightsCheck::ofHost);
+    public static Schema<String> host(Schema<String> inner) {
+        return new RestrictedSchema<>(inner, RegistryRightsCheck::ofHost);
     }
 
     /** Allows a command only if the registry may run commands. */
-    public static Schema<List<String>> command(Schema<List<String>> form) {
-        return new RestrictedSchema<>(form, RegistryRightsCheck::ofCommand);
+    public static Schema<List<String>> command(Schema<List<String>> inner) {
+        return new RestrictedSchema<>(inner, RegistryRightsCheck::ofCommand);
     }
 
     @Override
     public Optional<T> decode(YamlNode value, YamlDecodeCursor cursor) {
-        Optional<T> decoded = form.decode(value, cursor);
-        decoded.flatMap(read -> cursor.file().limits().flatMap(limits -> refusal.apply(limits, read)))
+        Optional<T> decoded = inner.decode(value, cursor);
+        decoded.flatMap(read -> cursor.file().rightsCheck().flatMap(rightsCheck -> refusal.apply(rightsCheck, read)))
                 .ifPresent(refused -> cursor.error(value.position(), refused));
         if (decoded.filter(Path.class::isInstance).isPresent()) {
             cursor.file().namesFile().accept(value.position());
@@ -46,12 +46,12 @@ public record RestrictedSchema<T>(Schema<T> form, BiFunction<RegistryRightsCheck
     }
 
     @Override
-    public ObjectNode schema() {
-        return form.schema();
+    public ObjectNode jsonSchema() {
+        return inner.jsonSchema();
     }
 
     @Override
     public String expected() {
-        return form.expected();
+        return inner.expected();
     }
 }

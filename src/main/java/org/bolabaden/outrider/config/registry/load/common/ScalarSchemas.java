@@ -80,8 +80,8 @@ public final class ScalarSchemas {
     }
 
     /** A key that is true or false. */
-    public static Key<Boolean> flag(String name, boolean standard, String documentation) {
-        return Key.optional(name, truth("a switch"), standard, documentation);
+    public static Key<Boolean> flag(String name, boolean defaultValue, String documentation) {
+        return Key.optional(name, truth("a switch"), defaultValue, documentation);
     }
 
     /** Returns the schema of a text that must be one of the given words, ignoring case. */
@@ -106,12 +106,12 @@ public final class ScalarSchemas {
     }
 
     /** Returns the schema of a duration within bounds, which are given in the file's notation, such as {@code 50ms}. */
-    public static ScalarSchema<Duration> duration(String least, String most) {
-        Duration min = DurationText.parse(least).orElseThrow();
-        Duration max = DurationText.parse(most).orElseThrow();
+    public static ScalarSchema<Duration> duration(String minText, String maxText) {
+        Duration min = DurationText.parse(minText).orElseThrow();
+        Duration max = DurationText.parse(maxText).orElseThrow();
         return ScalarSchema.text(
                         "a duration in range",
-                        "a duration from " + least + " to " + most + ", such as 500ms, 2s or 1m30s",
+                        "a duration from " + minText + " to " + maxText + ", such as 500ms, 2s or 1m30s",
                         text -> DurationText.parse(text).filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0),
                         s -> s.put("pattern", DurationText.SCHEMA_PATTERN))
                 .ofAmounts()
@@ -175,33 +175,33 @@ public final class ScalarSchemas {
     }
 
     /** Extends a schema so that it also accepts {@code off}. */
-    public static <T> ScalarSchema<T> orOff(ScalarSchema<T> form, T off) {
+    public static <T> ScalarSchema<T> orOff(ScalarSchema<T> inner, T off) {
         return new ScalarSchema<>(
-                form.noun(),
-                form.expected() + ", or off",
+                inner.noun(),
+                inner.expected() + ", or off",
                 Set.of(Scalar.Type.TEXT, Scalar.Type.TRUTH),
-                text -> text.equals("off") || text.equals("false") ? Optional.of(off) : form.parse(text),
+                text -> text.equals("off") || text.equals("false") ? Optional.of(off) : inner.parse(text),
                 schema -> {
                     ArrayNode any = schema.putArray("anyOf");
-                    any.add(form.schema());
+                    any.add(inner.jsonSchema());
                     ObjectNode word = any.addObject();
                     word.putArray("type").add("string").add("boolean");
                     word.putArray("enum").add("off").add(false);
                 },
-                form.repeated());
+                inner.repeated());
     }
 
     /**
      * Returns the schema of a size in bytes within bounds, which are given in the file's notation, such as
      * {@code 10MB}.
      */
-    public static ScalarSchema<Long> size(String min, String most) {
-        long smallest = bytes(min).orElseThrow();
-        long max = bytes(most).orElseThrow();
+    public static ScalarSchema<Long> size(String minText, String maxText) {
+        long min = bytes(minText).orElseThrow();
+        long max = bytes(maxText).orElseThrow();
         return ScalarSchema.text(
                         "a size in range",
-                        "a size from " + min + " to " + most + ", such as 500kB, 10MB or 1GB",
-                        text -> bytes(text).filter(bytes -> bytes >= smallest && bytes <= max),
+                        "a size from " + minText + " to " + maxText + ", such as 500kB, 10MB or 1GB",
+                        text -> bytes(text).filter(bytes -> bytes >= min && bytes <= max),
                         schema -> schema.put("pattern", "^" + SIZE.pattern() + "$"))
                 .ofAmounts();
     }

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 
 /** The schemas of URLs that may have a path. */
 public final class UrlSchemas {
-    public static final int MAX = 2048;
+    public static final int MAX_LENGTH = 2048;
 
     private UrlSchemas() {}
 
@@ -17,13 +17,13 @@ public final class UrlSchemas {
                 "http:// or https:// with a host and optionally a port and a path, without user and fragment",
                 text -> parse(text).filter(url -> "http".equals(url.getScheme()) || "https".equals(url.getScheme())),
                 schema -> schema.put("pattern", "^https?://[^/?#@\\s]+([/?][^#\\s]*)?$")
-                        .put("maxLength", MAX));
+                        .put("maxLength", MAX_LENGTH));
     }
 
     /** Parses a URL of any scheme that has a host, and neither credentials nor a fragment. */
     public static Optional<URI> parse(String text) {
         URI url = URI.create(text);
-        boolean fits = text.length() <= MAX
+        boolean fits = text.length() <= MAX_LENGTH
                 && url.getHost() != null
                 && url.getRawUserInfo() == null
                 && url.getRawFragment() == null

@@ -42,10 +42,10 @@ public final class AccessControlSchema {
     static final Key<Path> BASIC_AUTH = FilePathSchemas.limited(
             "basic_auth", "File with users and their password hashes, as `htpasswd -B` writes it.");
 
-    private static final ScalarSchema<URI> ASKED = UrlSchemas.of("an auth server")
+    private static final ScalarSchema<URI> AUTH_SERVER = UrlSchemas.of("an auth server")
             .onlyIf(url -> Endpoint.of(url).port() > 0)
             .map(url -> URI.create(url.toASCIIString()));
-    private static final Key<URI> URL = Key.required("url", ASKED, "The URL of the auth server.");
+    private static final Key<URI> URL = Key.required("url", AUTH_SERVER, "The URL of the auth server.");
     private static final Key<List<String>> HEADERS = Key.optional(
             "headers",
             new ListSchema<>(
@@ -58,12 +58,13 @@ public final class AccessControlSchema {
             "forward_auth",
             new RestrictedSchema<>(
                     new ShorthandSchema<>(
-                            ASKED.map(url -> new Site.ForwardAuth(url, List.of())),
+                            AUTH_SERVER.map(url -> new Site.ForwardAuth(url, List.of())),
                             FixedKeyMappingSchema.of(
                                     "a mapping with url and headers",
                                     List.of(URL, HEADERS),
                                     mapping -> new Site.ForwardAuth(mapping.value(URL), mapping.list(HEADERS)))),
-                    (limits, auth) -> limits.ofHost(Endpoint.of(auth.url()).host())),
+                    (rightsCheck, auth) ->
+                            rightsCheck.ofHost(Endpoint.of(auth.url()).host())),
             "An auth server that checks each request. A 2xx response lets the request in.");
 
     private static final Pattern RATE = Pattern.compile("([1-9][0-9]{0,6}) */ *([1-9][0-9]{0,4})?([smh])");

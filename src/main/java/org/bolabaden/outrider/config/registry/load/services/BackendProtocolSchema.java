@@ -49,7 +49,7 @@ final class BackendProtocolSchema {
 
     private static final Key<Path> CA = Key.optional(
             "ca",
-            RestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
+            RestrictedSchema.file(FilePathSchemas.PLAIN_SCHEMA),
             "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name",
@@ -110,7 +110,7 @@ final class BackendProtocolSchema {
     private static Optional<HealthCheckDefinition> checkedByTls(
             DecodedServiceEntry service, HealthCheckDefinition check) {
         return checksOfTrafficPort(service, check)
-                .filter(one -> one.tls().filter(HealthCheckTlsSettings::desired).isPresent())
+                .filter(one -> one.tls().filter(HealthCheckTlsSettings::enabled).isPresent())
                 .findFirst();
     }
 

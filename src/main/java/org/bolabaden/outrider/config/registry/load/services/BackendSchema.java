@@ -26,14 +26,14 @@ public final class BackendSchema {
             "(?i:(https?))://(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\x{80}-\\x{10ffff}-]+)(?::([0-9]{1,5}))?/?");
 
     /** A URL that is nothing but scheme, host and port; the host may have underscores, as Docker's names do. */
-    public static final ScalarSchema<URI> URL_FORM = urlOf("a backend");
+    public static final ScalarSchema<URI> URL_SCHEMA = urlOf("a backend");
 
     private static final Key<String> HOST =
             Key.optional("host", ScalarSchemas.HOST, "The backend's host: a node's name, or any other host.");
     private static final Key<Integer> PORT = Key.optional("port", ScalarSchemas.PORT, "The port on that host.");
     private static final Key<URI> URL = Key.optional(
             "url",
-            URL_FORM,
+            URL_SCHEMA,
             "Instead of host and port: the service behind another proxy, such as https://www.node2.example.org.");
     private static final Key<Integer> WEIGHT = Key.optional(
             "weight",
@@ -46,14 +46,14 @@ public final class BackendSchema {
                     List.of(HOST, PORT, URL, WEIGHT),
                     BackendSchema::build)
             .eitherOf(List.of(List.of(HOST, PORT), List.of(URL)));
-    private static final ScalarSchema<RawBackend> IN_A_WORD = ScalarSchema.text(
+    private static final ScalarSchema<RawBackend> SHORTHAND = ScalarSchema.text(
             "a backend",
             "host:port such as node1.example.org:8080, or a URL",
             BackendSchema::word,
             schema -> schema.put(
                     "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+):[0-9]{1,5}$|^[Hh][Tt][Tt][Pp][Ss]?://.+$"));
 
-    static final Schema<RawBackend> FORM = new ShorthandSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
+    static final Schema<RawBackend> SCHEMA = new ShorthandSchema<>(SHORTHAND, IN_FULL.preparedBy(BackendSchema::split));
 
     private BackendSchema() {}
 
@@ -61,7 +61,8 @@ public final class BackendSchema {
     record RawBackend(Endpoint endpoint, Weight weight, Optional<URI> url) {}
 
     private static Optional<RawBackend> word(String text) {
-        return URL_FORM.parse(text)
+        return URL_SCHEMA
+                .parse(text)
                 .map(url -> new RawBackend(Endpoint.of(url), Weight.DEFAULT, Optional.of(url)))
                 .or(() -> ScalarSchemas.ENDPOINT
                         .parse(text)

@@ -29,13 +29,13 @@ final class DependsOnValidator {
     }
 
     static void check(List<DecodedServiceEntry> services, ErrorCollector errors) {
-        DependsOnValidator dependencies = new DependsOnValidator(services, errors);
-        dependencies.parents.forEach(dependencies::checkNames);
-        dependencies.checkCycles();
+        DependsOnValidator validator = new DependsOnValidator(services, errors);
+        validator.parents.forEach(validator::checkNames);
+        validator.checkCycles();
     }
 
     private void checkNames(ServiceName service, List<ValueWithPosition<ServiceName>> named) {
-        DuplicateNameChecker once = new DuplicateNameChecker("duplicate dependency", errors);
+        DuplicateNameChecker duplicates = new DuplicateNameChecker("duplicate dependency", errors);
         for (ValueWithPosition<ServiceName> parent : named) {
             if (parent.value().equals(service)) {
                 errors.add(
@@ -52,7 +52,7 @@ final class DependsOnValidator {
                         "no service "
                                 + ConfigExcerptRedactor.name(parent.value().value()) + ", " + remedy);
             } else {
-                once.claim(parent.value(), parent);
+                duplicates.claim(parent.value(), parent);
             }
         }
     }

@@ -27,7 +27,7 @@ public final class DiscoverySchema {
             "Where the other nodes reach this node's Traefik. Default: https:// and this node's address in `nodes`.");
     private static final Key<Path> CA_FILE = Key.optional(
             "ca_file",
-            FilePathSchemas.PLAIN_FORM,
+            FilePathSchemas.PLAIN_SCHEMA,
             "PEM file with the CAs that signed the nodes' certificates. Default: the system's.");
 
     private static final Key<Path> DOCKER = Key.optional(

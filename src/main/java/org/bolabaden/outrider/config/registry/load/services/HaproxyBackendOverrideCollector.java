@@ -85,7 +85,7 @@ final class HaproxyBackendOverrideCollector {
                 new HaproxyBackendOverride(
                         keys.value(ServiceSchema.IGNORE),
                         keys.get(ServiceSchema.CHECK).map(_ -> check),
-                        new PrimaryDetectionSettingsParser(lookup, errors).source(keys, check, List.of()),
+                        new PrimaryDetectionSettingsParser(lookup, errors).method(keys, check, List.of()),
                         keys.get(ServiceSchema.STANDBYS),
                         keys.list(MaintenanceSchema.KEY),
                         ActionsSchema.of(keys)));

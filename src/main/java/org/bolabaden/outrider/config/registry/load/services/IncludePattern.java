@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 public final class IncludePattern {
     public static final String ANY_DEPTH = "**";
 
-    static final ScalarSchema<String> FORM = ScalarSchema.text(
+    static final ScalarSchema<String> SCHEMA = ScalarSchema.text(
                     "an include",
                     "a relative path or glob such as services.d/*.yaml, without .. and inside the configuration directory",
                     text -> Optional.of(text).filter(IncludePattern::isValid),
@@ -38,7 +38,7 @@ public final class IncludePattern {
         boolean hiddenToo = segment.startsWith(".");
         return name -> (hiddenToo || !name.toString().startsWith("."))
                 && glob.matches(name)
-                && !SyncthingRsyncTempFileMatcher.isPassing(name.toString());
+                && !SyncthingRsyncTempFileMatcher.isTemporary(name.toString());
     }
 
     private static boolean isValid(String text) {

@@ -101,7 +101,7 @@ final class MaintenanceSchema {
         for (Key<?> key : List.of(DAYS, TIMEZONE)) {
             mapping.mapping()
                     .find(key.name())
-                    .ifPresent(entry -> mapping.where()
+                    .ifPresent(entry -> mapping.cursor()
                             .error(
                                     entry.key().position(),
                                     "'" + key.name()

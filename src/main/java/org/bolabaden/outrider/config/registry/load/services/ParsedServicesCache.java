@@ -44,7 +44,7 @@ public final class ParsedServicesCache {
         this.maxValues = maxValues;
     }
 
-    public int mostValues() {
+    public int maxValues() {
         return maxValues;
     }
 

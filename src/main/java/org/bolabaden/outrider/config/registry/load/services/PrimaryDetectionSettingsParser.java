@@ -22,25 +22,26 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 /**
  * Resolves the keys about a service's primary, once its backends and checks are known.
  *
- * @param nodes resolves hosts to the addresses of nodes
+ * @param lookup resolves hosts to the addresses of nodes
  * @param errors collects what is wrong in the files
  */
-record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector errors) {
+record PrimaryDetectionSettingsParser(NodeLookup lookup, ErrorCollector errors) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
-    Optional<PrimaryDetectionMethod> source(
+    Optional<PrimaryDetectionMethod> method(
             DecodedValuesByKey written, HealthCheckDefinition check, List<Backend> backends) {
         Optional<PrimaryDetectionMethod> sentinels = written.get(RedisPrimarySchema.SENTINEL)
-                .map(sentinel -> new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, nodes, errors)));
+                .map(sentinel ->
+                        new PrimaryDetectionMethod.Sentinels(SentinelSchema.resolve(sentinel, lookup, errors)));
         return sentinels.or(() -> written.located(RedisPrimarySchema.PRIMARY)
                 .flatMap(choice ->
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
     }
 
     private static PrimaryDetectionMethod byRole(HealthCheckDefinition check) {
-        Optional<HealthCheckDefinition.Redis> asked = redis(check);
+        Optional<HealthCheckDefinition.Redis> redisCheck = redis(check);
         return new PrimaryDetectionMethod.ByRole(
-                asked.flatMap(HealthCheckDefinition.Redis::login),
-                asked.flatMap(HealthCheckDefinition.Redis::tls).orElse(HealthCheckTlsSettings.OFF));
+                redisCheck.flatMap(HealthCheckDefinition.Redis::login),
+                redisCheck.flatMap(HealthCheckDefinition.Redis::tls).orElse(HealthCheckTlsSettings.OFF));
     }
 
     private Optional<PrimaryDetectionMethod> named(ValueWithPosition<Choice> choice, List<Backend> backends) {
@@ -94,15 +95,17 @@ record PrimaryDetectionSettingsParser(NodeLookup nodes, ErrorCollector errors) {
 
     private static HealthCheckDefinition replicaCheck(DecodedServiceEntry written, Service parent) {
         HealthCheckDefinition own = parent.backends().getFirst().check();
-        Optional<HealthCheckDefinition.Redis> asked = redis(own);
-        Optional<LoginCredentials> login = asked.flatMap(HealthCheckDefinition.Redis::login);
-        Optional<HealthCheckTlsSettings> tls = asked.flatMap(HealthCheckDefinition.Redis::tls);
+        Optional<HealthCheckDefinition.Redis> redisCheck = redis(own);
+        Optional<LoginCredentials> login = redisCheck.flatMap(HealthCheckDefinition.Redis::login);
+        Optional<HealthCheckTlsSettings> tls = redisCheck.flatMap(HealthCheckDefinition.Redis::tls);
         if (parent.sentinel().isPresent()) {
             login = parent.sentinel().get().redis();
-            tls = Optional.of(parent.sentinel().get().redisTls()).filter(HealthCheckTlsSettings::desired);
+            tls = Optional.of(parent.sentinel().get().redisTls()).filter(HealthCheckTlsSettings::enabled);
         }
         return new HealthCheckDefinition.Redis(
-                asked.map(HealthCheckDefinition.Redis::common).orElse(new HealthCheckDefinition.Common(own.schedule())),
+                redisCheck
+                        .map(HealthCheckDefinition.Redis::common)
+                        .orElse(new HealthCheckDefinition.Common(own.schedule())),
                 Optional.of(HealthCheckDefinition.Redis.Role.READ_POOL),
                 written.readsOf().flatMap(DecodedServiceEntry.ReadsOf::maxLag),
                 login,

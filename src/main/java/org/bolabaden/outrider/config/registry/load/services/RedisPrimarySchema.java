@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.HostName;
 final class RedisPrimarySchema {
     static final Key<DecodedValuesByKey> SENTINEL = Key.optional(
             "sentinel",
-            SentinelSchema.FORM,
+            SentinelSchema.SCHEMA,
             "The Redis Sentinels that decide which backend is the primary. It alone gets sessions.");
     static final Key<Choice> PRIMARY = Key.optional(
             "primary",
@@ -59,7 +59,7 @@ final class RedisPrimarySchema {
 
         boolean names(Endpoint backend) {
             return NodeLookup.lower(host).equals(NodeLookup.lower(backend.host()))
-                    && port.map(desired -> desired == backend.port()).orElse(true);
+                    && port.map(written -> written == backend.port()).orElse(true);
         }
 
         @Override

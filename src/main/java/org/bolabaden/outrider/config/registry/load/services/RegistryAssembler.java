@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
 public final class RegistryAssembler {
     // The size limit of a registry, which allows 6,000 services with three backends each.
-    private static final int MAX = 30_000;
+    private static final int MAX_SIZE = 30_000;
     private static final int SERVICE_SIZE = 2;
 
     /** Every node keeps connections to every other, so their number has a limit of its own. */
@@ -51,7 +51,7 @@ public final class RegistryAssembler {
     private final List<DecodedServiceEntry> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final DuplicateNameChecker nodeNames;
-    private final ServiceOverlapValidator places;
+    private final ServiceOverlapValidator overlaps;
     private final HealthCheckMemoryLimit checkMemory;
     private DecodedValuesByKey defaults = DecodedValuesByKey.NONE;
     private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
@@ -68,7 +68,7 @@ public final class RegistryAssembler {
         this.settings = settings;
         this.errors = errors;
         this.nodeNames = new DuplicateNameChecker("duplicate node", errors);
-        this.places = new ServiceOverlapValidator(errors);
+        this.overlaps = new ServiceOverlapValidator(errors);
         this.checkMemory = new HealthCheckMemoryLimit(errors);
     }
 
@@ -98,7 +98,7 @@ public final class RegistryAssembler {
             if (isTooLarge()) {
                 errors.add(
                         service.name(),
-                        "services.yaml is too large once this service is added, expected at most " + MAX
+                        "services.yaml is too large once this service is added, expected at most " + MAX_SIZE
                                 + " backends in all its files, counting an overhead of " + SERVICE_SIZE
                                 + " backends per service; divide the services among several groups of nodes");
                 services.clear();
@@ -112,7 +112,7 @@ public final class RegistryAssembler {
      * Returns whether the registry has exceeded its size limit. That was reported, and no more files should be read.
      */
     public boolean isTooLarge() {
-        return size > MAX;
+        return size > MAX_SIZE;
     }
 
     /**
@@ -121,11 +121,11 @@ public final class RegistryAssembler {
      * @param shared may replace a finished service by an equal one
      */
     public Registry build(String version, UnaryOperator<Service> shared) {
-        places.claim(services);
+        overlaps.claim(services);
         DependsOnValidator.check(services, errors);
         LocalInterfaceAddresses machine = LocalInterfaceAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
-        ProxyLoopDetector binds = ProxyLoopDetector.here(settings, machine::has);
+        ProxyLoopDetector loops = ProxyLoopDetector.here(settings, machine::has);
         Map<ServiceName, Service> built = new LinkedHashMap<>();
         for (RegistrySection section : RegistrySection.values()) {
             services.stream()
@@ -133,10 +133,10 @@ public final class RegistryAssembler {
                             service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
                     .takeWhile(_ -> !checkMemory.isExhausted())
                     .forEach(service -> build(service, lookup, built)
-                            .map(made -> made.withPortConflicts(binds.among(made)))
+                            .map(made -> made.withPortConflicts(loops.among(made)))
                             .ifPresent(made -> {
                                 SiteSchema.verify(made, service.keys(), errors);
-                                places.agree(made, service.name());
+                                overlaps.agree(made, service.name());
                                 built.putIfAbsent(made.name(), shared.apply(made));
                             }));
         }
@@ -223,7 +223,7 @@ public final class RegistryAssembler {
                 service.boundPort(),
                 keys.value(ServiceSchema.BALANCE),
                 keys.get(ServiceSchema.CACHE),
-                new PrimaryDetectionSettingsParser(lookup, errors).source(keys, check, backends),
+                new PrimaryDetectionSettingsParser(lookup, errors).method(keys, check, backends),
                 keys.list(ServiceSchema.DEPENDS_ON).stream()
                         .map(ValueWithPosition::value)
                         .toList(),
@@ -254,7 +254,7 @@ public final class RegistryAssembler {
         }
         DeclaredHealthCheck.Parts several = all.parts().get();
         List<HealthCheckDefinition> parts = several.checks().stream()
-                .map(part -> part(all.ground(kind), part, service, lookup))
+                .map(part -> part(all.baseForParts(kind), part, service, lookup))
                 .toList();
         HealthCheckDefinition.Common common = all.common(settings.healthChecks().schedule(), lookup::addressOf);
         Duration timeout = parts.stream()
@@ -271,8 +271,8 @@ public final class RegistryAssembler {
     }
 
     private HealthCheckDefinition part(
-            DeclaredHealthCheck ground, DeclaredHealthCheck written, DecodedServiceEntry service, NodeLookup lookup) {
-        DeclaredHealthCheck whole = ground.under(written);
+            DeclaredHealthCheck base, DeclaredHealthCheck written, DecodedServiceEntry service, NodeLookup lookup) {
+        DeclaredHealthCheck whole = base.under(written);
         CheckKind kind = whole.kind().orElseThrow();
         if (written.kind().isEmpty()) {
             written.refuseUnfit(kind, errors);

@@ -29,7 +29,7 @@ public final class RegistrySchema {
     public static final Key<List<ValueWithPosition<String>>> INCLUDE = Key.optional(
             "include",
             new ListSchema<>(
-                    IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
+                    IncludePattern.SCHEMA.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
             "address", RestrictedSchema.host(ScalarSchemas.HOST), "Where the node is reached, if not by its name.");
@@ -45,7 +45,7 @@ public final class RegistrySchema {
             "The nodes: their names and addresses.");
 
     private static final Key<DeclaredHealthCheck> CHECK =
-            Key.optional("check", CheckSchema.FORM, "The keys that every check inherits.");
+            Key.optional("check", CheckSchema.SCHEMA, "The keys that every check inherits.");
     private static final Schema<DeclaredHealthCheck> OF_SECTION = FixedKeyMappingSchema.of(
             "a mapping with check",
             List.of(CHECK),
@@ -127,7 +127,7 @@ public final class RegistrySchema {
             services.add(service);
             row.value()
                     .located(RedisPrimarySchema.READ_POOL)
-                    .flatMap(pool -> readPool(service, pool, mapping.where().errors()))
+                    .flatMap(pool -> readPool(service, pool, mapping.cursor().errors()))
                     .ifPresent(services::add);
         });
         return Optional.of(new DecodedRegistryFile(mapping, List.copyOf(services)));

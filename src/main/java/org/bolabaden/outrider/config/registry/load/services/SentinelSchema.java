@@ -35,7 +35,9 @@ final class SentinelSchema {
     private static final Key<List<ValueWithPosition<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new RestrictedSchema<>(ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
+                    new RestrictedSchema<>(
+                                    ScalarSchemas.ENDPOINT,
+                                    (rightsCheck, sentinel) -> rightsCheck.ofHost(sentinel.host()))
                             .located(),
                     1,
                     "a list such as [\"node1:26379\", \"node2:26379\", \"node3:26379\"]"),
@@ -59,18 +61,18 @@ final class SentinelSchema {
             "File with the password for the sentinels in its first line. Default: password-file.");
     private static final Key<HealthCheckTlsSettings> TLS = Key.optional(
                     "tls",
-                    TlsOptionsSchema.FORM,
+                    TlsOptionsSchema.SCHEMA,
                     "Enables or configures TLS to Redis. Certificates are always" + " verified.")
             .byDefault(HealthCheckTlsSettings.OFF, BooleanNode.FALSE);
     private static final Key<HealthCheckTlsSettings> SENTINEL_TLS =
-            Key.optional("sentinel-tls", TlsOptionsSchema.FORM, "TLS to the sentinels. Default: same as tls.");
+            Key.optional("sentinel-tls", TlsOptionsSchema.SCHEMA, "TLS to the sentinels. Default: same as tls.");
     private static final Key<Duration> ISOLATION = Key.optional(
             "isolation",
             ScalarSchemas.duration("1s", "1d"),
             "Take the primary out when no majority of the sentinels has answered for this long. Default: never. See"
                     + " docs/reference/services.md#redis first.");
 
-    static final FixedKeyMappingSchema<DecodedValuesByKey> FORM = FixedKeyMappingSchema.checked(
+    static final FixedKeyMappingSchema<DecodedValuesByKey> SCHEMA = FixedKeyMappingSchema.checked(
             "a mapping with master and sentinels",
             List.of(
                     MASTER,
@@ -105,7 +107,7 @@ final class SentinelSchema {
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(DecodedValuesByKey written, NodeLookup nodes, ErrorCollector errors) {
+    static SentinelSettings resolve(DecodedValuesByKey written, NodeLookup lookup, ErrorCollector errors) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<LoginCredentials> redis =
                 written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
@@ -117,7 +119,7 @@ final class SentinelSchema {
         HealthCheckTlsSettings tls = written.value(TLS);
         return new SentinelSettings(
                 written.value(MASTER),
-                reached(written.value(SENTINELS), nodes, errors),
+                reached(written.value(SENTINELS), lookup, errors),
                 redis,
                 login,
                 tls,
@@ -130,13 +132,13 @@ final class SentinelSchema {
      * count twice in every majority.
      */
     private static List<Endpoint> reached(
-            List<ValueWithPosition<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector errors) {
-        DuplicateNameChecker once = new DuplicateNameChecker("duplicate sentinel", errors);
+            List<ValueWithPosition<Endpoint>> sentinels, NodeLookup lookup, ErrorCollector errors) {
+        DuplicateNameChecker duplicates = new DuplicateNameChecker("duplicate sentinel", errors);
         List<Endpoint> reached = new ArrayList<>();
         for (ValueWithPosition<Endpoint> written : sentinels) {
             Endpoint at = written.value();
-            Endpoint target = new Endpoint(nodes.addressOf(at.host()), at.port());
-            once.claim(new Endpoint(NodeLookup.lower(target.host()), target.port()), written);
+            Endpoint target = new Endpoint(lookup.addressOf(at.host()), at.port());
+            duplicates.claim(new Endpoint(NodeLookup.lower(target.host()), target.port()), written);
             reached.add(target);
         }
         return reached;

@@ -90,11 +90,11 @@ final class ServiceOverlapValidator {
     }
 
     private void claimPort(DecodedServiceEntry service, ValueWithPosition<Integer> port) {
-        List<ValueWithPosition<String>> asked = service.keys().list(SiteSchema.SNI);
-        if (asked.isEmpty()) {
+        List<ValueWithPosition<String>> sniNames = service.keys().list(SiteSchema.SNI);
+        if (sniNames.isEmpty()) {
             ports.claim(port.value(), port);
         }
-        asked.forEach(name -> serverNames.claim(NodeLookup.lower(name.value()) + ":" + port.value(), name));
+        sniNames.forEach(name -> serverNames.claim(NodeLookup.lower(name.value()) + ":" + port.value(), name));
     }
 
     /**
@@ -110,16 +110,17 @@ final class ServiceOverlapValidator {
                     at,
                     "port",
                     "accept_proxy");
-            agree(service, service.port().getAsInt(), Site.Entrance::publicPort, at, "port", "value of public");
+            agree(service, service.port().getAsInt(), Site.EntryPoint::publicPort, at, "port", "value of public");
         } else {
-            service.hosts().forEach(host -> agree(service, host, Site.Entrance::options, at, "host", "https.options"));
+            service.hosts()
+                    .forEach(host -> agree(service, host, Site.EntryPoint::options, at, "host", "https.options"));
         }
     }
 
     private void agree(
             Service service,
             Object place,
-            Function<Site.Entrance, Object> value,
+            Function<Site.EntryPoint, Object> value,
             ValueWithPosition<?> at,
             String shared,
             String key) {

@@ -37,9 +37,9 @@ final class ServiceSchema {
 
     private static final Schema<List<ValueWithPosition<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
             new RestrictedSchema<>(
-                            BackendSchema.FORM,
-                            (limits, backend) ->
-                                    limits.ofHost(backend.endpoint().host()))
+                            BackendSchema.SCHEMA,
+                            (rightsCheck, backend) ->
+                                    rightsCheck.ofHost(backend.endpoint().host()))
                     .located(),
             1,
             "a list of at least one backend");
@@ -61,7 +61,7 @@ final class ServiceSchema {
                     "How new requests or sessions are spread.")
             .byDefault(BalanceAlgorithm.ROUNDROBIN, BalanceAlgorithm.ROUNDROBIN.key());
     static final Key<DeclaredHealthCheck> CHECK =
-            Key.optional("check", CheckSchema.FORM, "How the backends are checked. What is left out is inherited.");
+            Key.optional("check", CheckSchema.SCHEMA, "How the backends are checked. What is left out is inherited.");
     static final Key<List<ValueWithPosition<String>>> ALIASES = Key.optional(
             "aliases",
             new ListSchema<>(SiteSchema.HOST.located(), 0, "a list of host names"),
@@ -88,7 +88,7 @@ final class ServiceSchema {
             ScalarSchemas.flag("ignore", false, "With haproxy.follow: leave HAProxy's backend of this name alone.");
     static final Key<Boolean> STANDBYS = Key.optional(
             "standbys",
-            IGNORE.form(),
+            IGNORE.schema(),
             "The check tests for a role, so a backend that responds but fails it is a"
                     + " [standby](services.md#standbys). Default: inferred from the check.");
 
@@ -125,8 +125,8 @@ final class ServiceSchema {
                             RedisPrimarySchema.READ_POOL),
                     mapping -> {
                         if (mapping.has(BACKENDS) && !mapping.has(PORT)) {
-                            mapping.error(
-                                    "'port' is missing, expected " + PORT.form().expected());
+                            mapping.error("'port' is missing, expected "
+                                    + PORT.schema().expected());
                         }
                         RedisPrimarySchema.verify(mapping);
                         return Optional.of(mapping);

@@ -119,7 +119,7 @@ public final class SiteSchema {
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(
-                    RestrictedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+                    RestrictedSchema.file(FilePathSchemas.PLAIN_SCHEMA), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -145,7 +145,7 @@ public final class SiteSchema {
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            RestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
+            RestrictedSchema.file(FilePathSchemas.PLAIN_SCHEMA),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy",
@@ -220,7 +220,7 @@ public final class SiteSchema {
                         keys.get(RESPONSE_HEADERS).orElse(Map.of()),
                         keys.value(COMPRESS),
                         keys.get(REDIRECTS).orElse(Map.of())),
-                new Site.Entrance(
+                new Site.EntryPoint(
                         https.get(RESOLVER),
                         https.get(OPTIONS),
                         !https.value(REQUIRED),
@@ -260,7 +260,7 @@ public final class SiteSchema {
                     "cannot work because another proxy chooses the server behind a url, expected backends with"
                             + " host and port, with 'protocol: https' for TLS");
         }
-        if (site.isGuarded()) {
+        if (site.isProtected()) {
             refuse.accept(
                     ServiceSchema.CACHE,
                     "would let caches serve protected pages to any client; move the public paths to a separate"

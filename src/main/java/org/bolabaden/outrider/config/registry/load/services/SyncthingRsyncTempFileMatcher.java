@@ -18,7 +18,7 @@ public final class SyncthingRsyncTempFileMatcher {
     }
 
     /** Returns whether the file is a conflict copy or an unfinished transfer, and so not part of the registry. */
-    static boolean isPassing(String name) {
+    static boolean isTemporary(String name) {
         return isConflict(name) || UNFINISHED.matcher(name).matches();
     }
 }

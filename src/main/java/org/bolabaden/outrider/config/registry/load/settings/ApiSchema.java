@@ -56,7 +56,7 @@ final class ApiSchema {
 
     private static final Key<Path> CERTIFICATE = Key.required(
             "certificate_file",
-            FilePathSchemas.FORM,
+            FilePathSchemas.SCHEMA,
             "PEM file with the certificate and its chain. Read again when it changes.");
     private static final Key<Path> KEY = FilePathSchemas.key(
             "key_file",
@@ -75,7 +75,7 @@ final class ApiSchema {
                             mapping.get(CLIENT_CA))),
             "TLS for the HTTP interface.");
 
-    static final Schema<Api> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Api> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping with listen or token_file",
             List.of(LISTEN, TOKEN_FILE, READ_TOKEN_FILE, SOCKET, AGENT_CHECK, HOSTS, TLS),
             mapping -> new Api(
@@ -101,7 +101,7 @@ final class ApiSchema {
                 },
                 schema -> {
                     ArrayNode any = schema.putArray("anyOf");
-                    any.add(FilePathSchemas.WRITTEN.schema());
+                    any.add(FilePathSchemas.WRITTEN.jsonSchema());
                     any.addObject().putArray("enum").add(true).add(false);
                 },
                 ScalarSchema.Repeated.NAMES,

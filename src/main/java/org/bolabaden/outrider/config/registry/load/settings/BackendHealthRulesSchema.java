@@ -26,7 +26,7 @@ final class BackendHealthRulesSchema {
     private static final Key<Optional<Duration>> SLOW_INTERVAL = Key.optional(
                     "slow_interval",
                     ScalarSchemas.<Optional<Duration>>orOff(
-                            CheckSchema.INTERVAL_FORM.map(Optional::of), Optional.empty()),
+                            CheckSchema.INTERVAL_SCHEMA.map(Optional::of), Optional.empty()),
                     "The interval for backends that have been down for slow_after.")
             .byDefault(Optional.of(SlowPace.DEFAULT.interval()), DurationText.of(SlowPace.DEFAULT.interval()));
     private static final Key<Duration> SLOW_AFTER = Key.optional(

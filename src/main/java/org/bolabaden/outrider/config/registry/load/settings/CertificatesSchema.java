@@ -42,7 +42,7 @@ final class CertificatesSchema {
             ScalarSchemas.matching("a key ID", "one word", "[!-~]{1,512}"),
             "The key ID that the CA gave you.");
     private static final Key<Path> KEY_FILE = Key.required(
-            "key_file", FilePathSchemas.FORM, "File with the HMAC key that the CA gave you, in base64url.");
+            "key_file", FilePathSchemas.SCHEMA, "File with the HMAC key that the CA gave you, in base64url.");
     private static final Key<CertificateSettings.ExternalAccount> EXTERNAL_ACCOUNT = Key.optional(
             "external_account",
             FixedKeyMappingSchema.of(
@@ -51,7 +51,7 @@ final class CertificatesSchema {
                     mapping -> new CertificateSettings.ExternalAccount(mapping.value(KEY_ID), mapping.value(KEY_FILE))),
             "The credentials for a CA that demands external account binding (EAB). Default: none.");
 
-    static final Schema<CertificateSettings> FORM = FixedKeyMappingSchema.of(
+    static final Schema<CertificateSettings> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {email: admin@example.org}, or {}",
             List.of(EMAIL, DIRECTORY, CA_FILE, IMPORT_DIR, EXTERNAL_ACCOUNT),
             mapping -> new CertificateSettings(

@@ -65,7 +65,7 @@ public final class DistributionSchema {
     private static final List<Key<?>> OF_GIT = List.of(
             REPO, BRANCH, PATH, INTERVAL, TIMEOUT, KEY_FILE, KNOWN_HOSTS_FILE, TOKEN_FILE, ALLOWED_SIGNERS_FILE);
 
-    public static final FixedKeyMappingSchema<DistributionSettings> FORM = FixedKeyMappingSchema.checked(
+    public static final FixedKeyMappingSchema<DistributionSettings> SCHEMA = FixedKeyMappingSchema.checked(
             "a mapping with method",
             Stream.<Key<?>>concat(Stream.of(METHOD), OF_GIT.stream()).toList(),
             DistributionSchema::build);
@@ -86,14 +86,14 @@ public final class DistributionSchema {
                 mapping.error("'repo' is missing, expected it for method: git");
             }
             return mapping.get(REPO).map(repo -> {
-                judge(mapping, repo);
+                validate(mapping, repo);
                 return new DistributionSettings(method, Optional.of(git(mapping, repo)));
             });
         });
     }
 
-    private static void judge(DecodedMapping mapping, String repo) {
-        GitUrlValidator.fault(repo).ifPresent(fault -> mapping.error(REPO, fault));
+    private static void validate(DecodedMapping mapping, String repo) {
+        GitUrlValidator.error(repo).ifPresent(error -> mapping.error(REPO, error));
         if (!GitUrlValidator.overSsh(repo)) {
             List.of(KEY_FILE, KNOWN_HOSTS_FILE)
                     .forEach(key -> mapping.error(key, "is for ssh, expected a 'repo' such as git@host:path"));

@@ -48,7 +48,7 @@ final class DnsAddressSourceSchema {
             2,
             "How many echo URLs must return the same address.");
 
-    static final Schema<AddressSource> FORM = new ShorthandSchema<>(
+    static final Schema<AddressSource> SCHEMA = new ShorthandSchema<>(
             LITERAL.map(address -> new AddressSource.Static(List.of(address))),
             FixedKeyMappingSchema.checked(
                             "a mapping such as {interface: eth0}",

@@ -72,7 +72,7 @@ final class DnsSchema {
     private static final Key<Boolean> PROXIED =
             ScalarSchemas.flag("proxied", false, "Have clients come through Cloudflare's proxy.");
     private static final Key<AddressSource> ADDRESS =
-            Key.required("address", DnsAddressSourceSchema.FORM, "This node's public address, or where to find it.");
+            Key.required("address", DnsAddressSourceSchema.SCHEMA, "This node's public address, or where to find it.");
     private static final Key<Boolean> ADOPT = ScalarSchemas.flag(
             "adopt",
             false,
@@ -137,7 +137,7 @@ final class DnsSchema {
             "File with Cloudflare's API token in its first line. Default: CF_API_TOKEN of the environment, or of"
                     + " secrets.env.");
 
-    static final FixedKeyMappingSchema<DnsSettings> FORM = FixedKeyMappingSchema.checked(
+    static final FixedKeyMappingSchema<DnsSettings> SCHEMA = FixedKeyMappingSchema.checked(
             "a mapping such as {provider: cloudflare, names: [\"*.example.org\"], address: {interface: eth0}}",
             List.of(
                     PROVIDER,
@@ -195,7 +195,7 @@ final class DnsSchema {
 
     /** Returns the record names, and reports any that is repeated or lies outside the zone. */
     private static List<String> names(DecodedMapping mapping) {
-        ErrorCollector errors = mapping.where().errors();
+        ErrorCollector errors = mapping.cursor().errors();
         Optional<String> zone = mapping.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
         for (ValueWithPosition<String> name : mapping.list(NAMES)) {
@@ -248,14 +248,14 @@ final class DnsSchema {
                 mapping.value(API_URL),
                 mapping.get(ZONE),
                 mapping.get(TOKEN_FILE),
-                mapping.where().file().resolve(Path.of("secrets.env")));
+                mapping.cursor().file().resolve(Path.of("secrets.env")));
     }
 
     private static Optional<DnsSettings.Provider> rfc2136(DecodedMapping mapping) {
         for (Key<?> needed : List.of(SERVER, ZONE)) {
             if (!mapping.has(needed)) {
                 mapping.error("'" + needed.name() + "' is missing, expected "
-                        + needed.form().expected() + " with provider: rfc2136");
+                        + needed.schema().expected() + " with provider: rfc2136");
             }
         }
         return mapping.get(SERVER)

@@ -22,7 +22,7 @@ final class EventLogFileSchema {
             Events.DEFAULT.keep(),
             "How many older files are kept, as FILE.1 (the newest), FILE.2 and so on.");
 
-    static final Schema<Events> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Events> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {file: /var/log/outrider/events.jsonl, max_size: 10MB, keep: 5}",
             List.of(FILE, MAX_SIZE, KEEP),
             mapping -> new Events(mapping.get(FILE), mapping.value(MAX_SIZE), mapping.value(KEEP)));

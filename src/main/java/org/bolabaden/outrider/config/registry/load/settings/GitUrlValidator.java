@@ -26,15 +26,15 @@ public final class GitUrlValidator {
      * Returns why the address cannot be used, with the remedy, or empty if it is fine. The message never repeats the
      * address.
      */
-    public static Optional<String> fault(String repo) {
+    public static Optional<String> error(String repo) {
         Matcher url = URL.matcher(repo);
         if (url.matches()) {
-            Optional<String> fault = ofUrl(
+            Optional<String> error = ofUrl(
                     url.group(1),
                     Optional.ofNullable(url.group(2)),
                     PASSWORD_WITH_SLASH.matcher(repo).matches());
-            if (fault.isPresent()) {
-                return fault;
+            if (error.isPresent()) {
+                return error;
             }
         }
         if (repo.contains(VARIABLE)) {

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.HostName;
 public final class HaproxySchema {
     private static final Pattern PARAMETERS = Pattern.compile(".*\\s(mode|level|user|group|expose-fd)\\s.*");
 
-    private static final Schema<String> SOCKET_FORM = ScalarSchema.text(
+    private static final Schema<String> SOCKET_SCHEMA = ScalarSchema.text(
                     "a socket",
                     "the path of a UNIX socket, or host:port",
                     text -> Optional.of(HaproxyAddressNormalizer.socket(text)).filter(HaproxySchema::isSocket),
@@ -32,32 +32,32 @@ public final class HaproxySchema {
                     isPath(socket.value())
                             ? cursor.file().resolve(Path.of(socket.value())).toString()
                             : socket.value()));
-    private static final ScalarSchema<String> BIND_FORM = ScalarSchemas.matching(
+    private static final ScalarSchema<String> BIND_SCHEMA = ScalarSchemas.matching(
                     "a bind",
                     "an address to bind such as :80, 10.8.0.1:80 or [::]:80",
                     "(ipv[46]@|tcp[46]?@)?(\\*|::|\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253})?:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])")
             .map(HaproxyAddressNormalizer::bind);
 
     private static final Key<String> SOCKET =
-            Key.optional("socket", SOCKET_FORM, "HAProxy's runtime socket. Without it Outrider manages no HAProxy.");
+            Key.optional("socket", SOCKET_SCHEMA, "HAProxy's runtime socket. Without it Outrider manages no HAProxy.");
     private static final Key<String> FOLLOW = Key.optional(
             "follow",
-            SOCKET_FORM,
+            SOCKET_SCHEMA,
             "HAProxy's runtime socket; set this key instead of `socket`."
                     + " Each backend of that HAProxy becomes a service, as with run --haproxy.");
     private static final Key<Boolean> OBSERVE = ScalarSchemas.flag(
             "observe", false, "Change nothing in HAProxy, and say what would be changed, as with run --observe.");
     private static final Key<String> MASTER_SOCKET =
-            Key.optional("master_socket", SOCKET_FORM, "The socket of HAProxy's master process (haproxy -W -S).");
+            Key.optional("master_socket", SOCKET_SCHEMA, "The socket of HAProxy's master process (haproxy -W -S).");
     private static final Key<String> HTTP_BIND = Key.optional(
             "http_bind",
-            BIND_FORM,
+            BIND_SCHEMA,
             Haproxy.NONE.httpBind(),
             "Where builtin:haproxy-http binds HTTP. A port alone is bound for IPv4 and IPv6.");
-    private static final Key<String> HTTPS_BIND =
-            Key.optional("https_bind", BIND_FORM, Haproxy.NONE.httpsBind(), "Where builtin:haproxy-http binds HTTPS.");
+    private static final Key<String> HTTPS_BIND = Key.optional(
+            "https_bind", BIND_SCHEMA, Haproxy.NONE.httpsBind(), "Where builtin:haproxy-http binds HTTPS.");
     private static final Key<Path> CERTIFICATE = Key.optional(
-            "certificate", FilePathSchemas.PLAIN_FORM, "The certificate for HTTPS, or a directory of them.");
+            "certificate", FilePathSchemas.PLAIN_SCHEMA, "The certificate for HTTPS, or a directory of them.");
     private static final Key<List<String>> TCP_BIND = Key.optional(
             "tcp_bind",
             new OneOrListSchema<>(ScalarSchemas.matching(
@@ -69,7 +69,7 @@ public final class HaproxySchema {
                     + " IPv4 and IPv6.");
     private static final Key<Path> PROGRAM = Key.optional(
             "program",
-            FilePathSchemas.PLAIN_FORM,
+            FilePathSchemas.PLAIN_SCHEMA,
             "The haproxy executable that validates configuration files. Default: on the PATH, or /usr/sbin/haproxy.");
     private static final Key<String> LOG = Key.optional(
             "log",
@@ -81,7 +81,7 @@ public final class HaproxySchema {
                     + " and defaults sections say.");
     private static final Key<Path> CONFIG = Key.optional(
             "config",
-            FilePathSchemas.PLAIN_FORM,
+            FilePathSchemas.PLAIN_SCHEMA,
             "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers and to copy its health"
                     + " checks if HAProxy"
                     + " runs in another container.");
@@ -92,7 +92,7 @@ public final class HaproxySchema {
             "The proxies in front of builtin:haproxy-http, or [] for none. HAProxy replaces the X-Forwarded-For and"
                     + " X-Real-Ip of all other clients. Default: it passes on what every client sends.");
 
-    static final Schema<Haproxy> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Haproxy> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {socket: /run/haproxy/admin.sock}",
             List.of(
                     SOCKET,

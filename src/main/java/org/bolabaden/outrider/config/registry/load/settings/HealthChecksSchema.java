@@ -19,33 +19,33 @@ import org.bolabaden.outrider.config.registry.yaml.YamlNode.Scalar;
 
 /** Describes {@code health_checks:}. */
 final class HealthChecksSchema {
-    private static final HealthChecks STANDARD = HealthChecks.DEFAULT;
+    private static final HealthChecks DEFAULTS = HealthChecks.DEFAULT;
     private static final BigDecimal MAX_JITTER = new BigDecimal("0.5");
 
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval",
-            CheckSchema.INTERVAL_FORM,
-            STANDARD.schedule().interval(),
+            CheckSchema.INTERVAL_SCHEMA,
+            DEFAULTS.schedule().interval(),
             "The time from the start of a check to the start of the next.");
     private static final Key<Duration> TIMEOUT = Key.optional(
             "timeout",
-            CheckSchema.TIMEOUT_FORM,
-            STANDARD.schedule().timeout(),
+            CheckSchema.TIMEOUT_SCHEMA,
+            DEFAULTS.schedule().timeout(),
             "The timeout for the whole check, including the DNS lookup.");
     private static final Key<Integer> FAILURES = Key.optional(
             "consecutive_failures",
             ScalarSchemas.wholeNumber("a number of checks", 1, 100),
-            STANDARD.consecutiveFailures(),
+            DEFAULTS.consecutiveFailures(),
             "Failed checks in a row that take a backend out.");
     private static final Key<Integer> RECOVERY = Key.optional(
             "recovery",
             ScalarSchemas.wholeNumber("a number of checks", 1, 100),
-            STANDARD.recovery(),
+            DEFAULTS.recovery(),
             "Passed checks in a row that bring it back.");
     private static final Key<Duration> FAST_INTERVAL = Key.optional(
             "fast_interval",
-            CheckSchema.INTERVAL_FORM,
-            STANDARD.fastInterval(),
+            CheckSchema.INTERVAL_SCHEMA,
+            DEFAULTS.fastInterval(),
             "The interval while a backend is in transition between up and down, like HAProxy's fastinter.");
     private static final Key<Double> JITTER = Key.optional(
                     "jitter",
@@ -64,20 +64,20 @@ final class HealthChecksSchema {
                             },
                             ScalarSchema.Repeated.AMOUNTS),
                     "Shortens each interval at random, by up to this share.")
-            .byDefault(STANDARD.jitter(), "20%");
+            .byDefault(DEFAULTS.jitter(), "20%");
     private static final Key<Integer> MAX_CONCURRENT = Key.optional(
             "max_concurrent",
             ScalarSchemas.wholeNumber("a number of checks", 1, 65_536),
-            STANDARD.maxConcurrent(),
+            DEFAULTS.maxConcurrent(),
             "The maximum number of concurrent health checks. Further checks wait, and do not fail. A low"
                     + " open-file limit reduces it.");
     private static final Key<Boolean> PASSIVE = Key.optional(
                     "passive",
                     ScalarSchemas.onOrOff(true, false),
                     "Passive health checks and outlier detection: check a backend at once when HAProxy counts errors, and eject a backend that fails requests while another copy does not.")
-            .byDefault(STANDARD.passive(), "on");
+            .byDefault(DEFAULTS.passive(), "on");
 
-    static final Schema<HealthChecks> FORM = FixedKeyMappingSchema.of(
+    static final Schema<HealthChecks> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {interval: 2s, timeout: 500ms}",
             Stream.of(
                             List.of(

@@ -36,53 +36,53 @@ public final class NodeSettingsSchema {
             FilePathSchemas.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
     private static final Key<List<Template>> TEMPLATES = Key.optional(
             "templates",
-            new ListSchema<>(TemplateSchema.FORM, 0, "a list of templates"),
+            new ListSchema<>(TemplateSchema.SCHEMA, 0, "a list of templates"),
             "The files to write for the proxies.");
     private static final Key<HealthChecks> HEALTH_CHECKS = Key.optional(
             "health_checks",
-            HealthChecksSchema.FORM,
+            HealthChecksSchema.SCHEMA,
             "Health check settings: when a backend is up or down, and the defaults of all checks.");
     private static final Key<Haproxy> HAPROXY =
-            Key.optional("haproxy", HaproxySchema.FORM, "The HAProxy on this node.");
+            Key.optional("haproxy", HaproxySchema.SCHEMA, "The HAProxy on this node.");
     private static final Key<Traefik> TRAEFIK =
-            Key.optional("traefik", TraefikSchema.FORM, "The Traefik on this node.");
+            Key.optional("traefik", TraefikSchema.SCHEMA, "The Traefik on this node.");
     private static final Key<Path> STATE_DIR = FilePathSchemas.key(
                     "state_dir", "Where Outrider keeps what must survive a restart.")
             .byDefault(NodeSettings.USUAL_STATE_DIR);
     private static final Key<Api> API =
-            Key.optional("api", ApiSchema.FORM, "The HTTP interface: status page, API and metrics.");
+            Key.optional("api", ApiSchema.SCHEMA, "The HTTP interface: status page, API and metrics.");
     private static final Key<Peers> PEERS =
-            Key.optional("peers", PeersSchema.FORM, "The Outriders of the other nodes.");
+            Key.optional("peers", PeersSchema.SCHEMA, "The Outriders of the other nodes.");
     private static final Key<Events> EVENTS =
-            Key.optional("events", EventLogFileSchema.FORM, "A file for events, besides standard output.");
+            Key.optional("events", EventLogFileSchema.SCHEMA, "A file for events, besides standard output.");
     private static final Key<Otlp> OTLP =
-            Key.optional("otlp", OtlpSchema.FORM, "Send metrics, traces and logs to a collector over OTLP.");
+            Key.optional("otlp", OtlpSchema.SCHEMA, "Send metrics, traces and logs to a collector over OTLP.");
     private static final Key<List<NotificationReceiver>> NOTIFY =
-            Key.optional("notify", NotifySchema.FORM, "The receivers of alerts and recoveries.");
+            Key.optional("notify", NotifySchema.SCHEMA, "The receivers of alerts and recoveries.");
     private static final Key<HeartbeatSettings> HEARTBEAT = Key.optional(
             "heartbeat",
             NotifyTargetSchemas.HEARTBEAT,
             "An outside monitor, such as Healthchecks, that this node calls once a minute while it serves.");
     private static final Key<DnsSettings> DNS =
-            Key.optional("dns", DnsSchema.FORM, "This node's own public DNS records.");
+            Key.optional("dns", DnsSchema.SCHEMA, "This node's own public DNS records.");
     private static final Key<DiscoverySettings> DISCOVERY = Key.optional(
             "discovery",
             DiscoverySchema.OF_NODE,
             "Discover routes from containers' Traefik labels, and serve them on every node. `{}` is enough.");
     private static final Key<CertificateSettings> CERTIFICATES = Key.optional(
             "certificates",
-            CertificatesSchema.FORM,
+            CertificatesSchema.SCHEMA,
             "Share certificates among the nodes and give them to the proxies. `{}` uses the other nodes'"
                     + " certificates.");
     private static final Key<StatusPageSettings> STATUS_PAGE =
-            Key.optional("status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
+            Key.optional("status_page", StatusPageSchema.SCHEMA, "A public status page and badges. Default: none.");
     private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
             "registry_may",
-            RegistryRightsSchema.FORM,
+            RegistryRightsSchema.SCHEMA,
             "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
                     + " Default: everything.");
 
-    public static final FixedKeyMappingSchema<NodeSettings> FORM = FixedKeyMappingSchema.of(
+    public static final FixedKeyMappingSchema<NodeSettings> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping with this node's settings",
             List.of(
                     NODE,
@@ -106,7 +106,7 @@ public final class NodeSettingsSchema {
             mapping -> new NodeSettings(
                     mapping.get(NODE).map(NodeName::new).orElseGet(LocalHostnameReader::read),
                     mapping.has(NODE),
-                    mapping.get(SOURCE).orElseGet(() -> mapping.where().file().resolve(mapping.value(SOURCE))),
+                    mapping.get(SOURCE).orElseGet(() -> mapping.cursor().file().resolve(mapping.value(SOURCE))),
                     mapping.list(TEMPLATES),
                     mapping.get(HEALTH_CHECKS).orElse(HealthChecks.DEFAULT),
                     haproxy(mapping),

@@ -118,7 +118,7 @@ final class NotifySchema {
                             NotifySchema::build)
                     .eitherOf(TARGETS.stream().map(List::<Key<?>>of).toList());
 
-    static final Schema<List<NotificationReceiver>> FORM =
+    static final Schema<List<NotificationReceiver>> SCHEMA =
             new ListSchema<>(RECEIVER, 0, "a list of receivers").then(NotifySchema::distinct);
 
     private NotifySchema() {}
@@ -152,7 +152,7 @@ final class NotifySchema {
                         mapping.located(NAME)
                                 .map(ValueWithPosition::position)
                                 .orElse(mapping.mapping().position()),
-                        mapping.where().path()));
+                        mapping.cursor().path()));
     }
 
     /**

@@ -42,7 +42,7 @@ final class NotifyTargetSchemas {
                     "http:// or https:// with a host and a path, without user and fragment",
                     text -> UrlSchemas.parse(text).filter(NotifyTargetSchemas::isWeb),
                     schema -> schema.put("pattern", "^[hH][tT][tT][pP][sS]?://[^/@#]+(/[^#]*)?$")
-                            .put("maxLength", UrlSchemas.MAX))
+                            .put("maxLength", UrlSchemas.MAX_LENGTH))
             .neverShown();
     private static final Key<URI> URL = Key.optional("url", SECRET_URL, "The URL to post to. Never shown.");
     private static final Key<URI> PING_URL = Key.optional("url", SECRET_URL, "The URL to call by GET. Never shown.");
@@ -96,7 +96,7 @@ final class NotifyTargetSchemas {
             "to", new ListSchema<>(MAIL_ADDRESS, 1, "a list such as [ops@example.org]"), "The recipients.");
 
     private static final Key<Path> OWN_TOKEN =
-            Key.required("token_file", FilePathSchemas.FORM, "File with the token of the bot or application.");
+            Key.required("token_file", FilePathSchemas.SCHEMA, "File with the token of the bot or application.");
     private static final String CHATS = "-?[0-9]{1,20}|@[A-Za-z0-9_]{4,32}";
     private static final Key<String> CHAT = Key.required(
             "chat",

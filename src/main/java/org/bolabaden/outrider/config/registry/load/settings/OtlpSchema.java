@@ -30,7 +30,7 @@ final class OtlpSchema {
     private static final Key<Path> HEADERS =
             FilePathSchemas.key("headers_file", "File with one header a line, such as \"Authorization: Bearer …\".");
 
-    static final Schema<Otlp> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Otlp> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {endpoint: \"http://127.0.0.1:4318\"}",
             List.of(ENDPOINT, SIGNALS, INTERVAL, HEADERS),
             mapping -> new Otlp(

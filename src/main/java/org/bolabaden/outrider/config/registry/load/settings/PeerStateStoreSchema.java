@@ -35,7 +35,7 @@ public final class PeerStateStoreSchema {
             Optional.empty(),
             "/outrider/");
 
-    private static final ScalarSchema<String> PREFIX_FORM = ScalarSchemas.matching(
+    private static final ScalarSchema<String> PREFIX_SCHEMA = ScalarSchemas.matching(
             "a key prefix", "1 to 64 of letters, digits and any of / : . _ - { }", "[A-Za-z0-9/:._{}-]{1,64}");
 
     private static final Key<ServiceName> SERVICE = Key.optional(
@@ -65,9 +65,9 @@ public final class PeerStateStoreSchema {
     private static final Key<Boolean> TLS =
             ScalarSchemas.flag("tls", false, "Use TLS even without ca_file or certificate.");
     private static final Key<String> REDIS_PREFIX =
-            Key.optional("prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "The prefix of all keys and of the channel.");
+            Key.optional("prefix", PREFIX_SCHEMA, REDIS_DEFAULT.prefix(), "The prefix of all keys and of the channel.");
     private static final Key<String> ETCD_PREFIX =
-            Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "The prefix of all keys.");
+            Key.optional("prefix", PREFIX_SCHEMA, ETCD_DEFAULT.prefix(), "The prefix of all keys.");
 
     static final Key<PeerStateStoreSettings.Redis> REDIS = Key.optional(
             "redis",

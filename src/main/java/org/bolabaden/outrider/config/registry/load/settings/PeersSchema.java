@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 /** Describes {@code peers:}. */
 final class PeersSchema {
     private static final Key<String> NODE = Key.required("node", ScalarSchemas.HOST, "The name of the other node.");
-    private static final Key<URI> URL = Key.required("url", BackendSchema.URL_FORM, "The URL of its HTTP interface.");
+    private static final Key<URI> URL = Key.required("url", BackendSchema.URL_SCHEMA, "The URL of its HTTP interface.");
     private static final Key<List<Peer>> LIST = Key.optional(
             "list",
             new ListSchema<>(
@@ -71,7 +71,7 @@ final class PeersSchema {
             "key_file",
             "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
 
-    static final Schema<Peers> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Peers> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {token_file: /run/secrets/outrider-peers}",
             List.of(
                     LIST,

@@ -17,15 +17,15 @@ import org.bolabaden.outrider.config.registry.yaml.ShorthandSchema;
 
 /** Describes {@code registry_may:}. A right that is not listed is denied, so a short list is a strict one. */
 final class RegistryRightsSchema {
-    private static final Set<String> RESPONSES = Set.of("yes", "no", "true", "false", "on", "off");
+    private static final Set<String> BOOLEAN_WORDS = Set.of("yes", "no", "true", "false", "on", "off");
     private static final Key<Boolean> RUN_COMMANDS =
             ScalarSchemas.flag("run_commands", false, "Run commands as checks (type: exec).");
     private static final Key<List<Path>> READ_FILES_IN = Key.optional(
             "read_files_in",
             new ListSchema<>(
                     FilePathSchemas.resolved(FilePathSchemas.WRITTEN
-                            .onlyIf(path -> !RESPONSES.contains(path.toString()))
-                            .hinting(text -> RESPONSES.contains(text)
+                            .onlyIf(path -> !BOOLEAN_WORDS.contains(path.toString()))
+                            .hinting(text -> BOOLEAN_WORDS.contains(text)
                                     ? "name a directory, or leave the key out: then services.yaml may read no files"
                                     : ErrorHints.path(text))),
                     0,
@@ -33,13 +33,13 @@ final class RegistryRightsSchema {
             "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");
     private static final Key<Boolean> USE_LOOPBACK = ScalarSchemas.flag(
             "use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
-    private static final ScalarSchema<RegistryRights> IN_A_WORD = ScalarSchemas.word(
+    private static final ScalarSchema<RegistryRights> SHORTHAND = ScalarSchemas.word(
             "a permission level for services.yaml",
             List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
             rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");
 
-    static final Schema<RegistryRights> FORM = new ShorthandSchema<>(
-            IN_A_WORD,
+    static final Schema<RegistryRights> SCHEMA = new ShorthandSchema<>(
+            SHORTHAND,
             FixedKeyMappingSchema.of(
                     "a mapping with run_commands, read_files_in or use_loopback",
                     List.of(RUN_COMMANDS, READ_FILES_IN, USE_LOOPBACK),

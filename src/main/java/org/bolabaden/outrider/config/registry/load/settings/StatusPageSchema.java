@@ -21,7 +21,7 @@ final class StatusPageSchema {
     private static final Key<List<ServiceName>> SERVICES =
             Key.required("services", NotifySchema.SERVICE_NAMES, "The services that it shows.");
 
-    static final Schema<StatusPageSettings> FORM = FixedKeyMappingSchema.of(
+    static final Schema<StatusPageSettings> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {listen: \"127.0.0.1:9182\", services: [www.example.org]}",
             List.of(LISTEN, TITLE, SERVICES),
             mapping -> new StatusPageSettings(mapping.value(LISTEN), mapping.value(TITLE), mapping.value(SERVICES)));

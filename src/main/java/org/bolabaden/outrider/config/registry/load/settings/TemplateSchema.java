@@ -34,7 +34,7 @@ final class TemplateSchema {
                                             .resolve(Path.of(input.value()))
                                             .toString())),
             "The template: built in, or a file.");
-    private static final Key<Path> OUTPUT = Key.required("output", FilePathSchemas.FORM, "The file to write.");
+    private static final Key<Path> OUTPUT = Key.required("output", FilePathSchemas.SCHEMA, "The file to write.");
     private static final Key<List<String>> VALIDATE = Key.optional(
             "validate",
             COMMAND,
@@ -42,7 +42,7 @@ final class TemplateSchema {
     private static final Key<List<String>> RELOAD =
             Key.optional("reload", COMMAND, "The command that makes the proxy read the new file, run without a shell.");
 
-    static final Schema<Template> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Template> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping with input and output",
             List.of(INPUT, OUTPUT, VALIDATE, RELOAD),
             mapping -> new Template(

@@ -69,7 +69,7 @@ final class TraefikSchema {
             new ListSchema<>(TraefikNameSchemas.MIDDLEWARE, 0, "a list of middlewares"),
             "Middlewares that each request to any service passes first: [auth@file].");
 
-    static final Schema<Traefik> FORM = FixedKeyMappingSchema.of(
+    static final Schema<Traefik> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {http_entrypoint: web, https_entrypoint: websecure, cert_resolver: letsencrypt}",
             List.of(HTTP, HTTPS, RESOLVER, METRICS, API, PASSIVE, VERSION, MIDDLEWARES),
             TraefikSchema::build);
@@ -98,6 +98,6 @@ final class TraefikSchema {
                 text -> UrlSchemas.parse(text)
                         .filter(url -> "http".equals(url.getScheme()) && url.getRawQuery() == null),
                 schema -> schema.put("pattern", "^http://[^/?#@\\s]+(/[^?#\\s]*)?$")
-                        .put("maxLength", UrlSchemas.MAX));
+                        .put("maxLength", UrlSchemas.MAX_LENGTH));
     }
 }

@@ -31,11 +31,11 @@ public final class ApiListenAddressWarning {
         if (!isLoopback(listen.host()) || isLoopback(address)) {
             return Optional.empty();
         }
-        Endpoint asked = new Endpoint(address, PeerList.PORT);
-        return Optional.of("api.listen: is " + listen + ", but the other nodes connect to this node at " + asked
+        Endpoint polled = new Endpoint(address, PeerList.PORT);
+        return Optional.of("api.listen: is " + listen + ", but the other nodes connect to this node at " + polled
                 + ", so they cannot see its " + (settings.discovery().isPresent() ? "containers and " : "")
                 + "drains; expected api: {listen: \""
-                + (self.address().isPresent() ? asked : "ADDRESS:" + PeerList.PORT)
+                + (self.address().isPresent() ? polled : "ADDRESS:" + PeerList.PORT)
                 + "\"} with this node's private address");
     }
 

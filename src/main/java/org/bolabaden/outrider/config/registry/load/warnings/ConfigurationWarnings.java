@@ -33,35 +33,35 @@ public final class ConfigurationWarnings {
 
     /** Returns one line for each warning. Each line begins with the path of the key. */
     public static List<String> of(NodeSettings settings, Registry registry) {
-        ConfigurationWarnings remedy = new ConfigurationWarnings();
+        ConfigurationWarnings warnings = new ConfigurationWarnings();
         registry.services().values().stream()
                 .filter(service -> service.primary().isPresent())
-                .forEach(remedy::check);
+                .forEach(warnings::check);
         registry.services()
                 .values()
                 .forEach(service -> PortConflictWarning.of(service)
-                        .ifPresent(warning -> remedy.warn(service.section().key() + "." + service.name(), warning)));
-        settings.receivers().forEach(receiver -> remedy.check(receiver, registry));
-        settings.dns().ifPresent(dns -> remedy.check(dns, settings.node()));
+                        .ifPresent(warning -> warnings.warn(service.section().key() + "." + service.name(), warning)));
+        settings.receivers().forEach(receiver -> warnings.check(receiver, registry));
+        settings.dns().ifPresent(dns -> warnings.check(dns, settings.node()));
         settings.dns()
-                .ifPresent(dns -> remedy.check(
+                .ifPresent(dns -> warnings.check(
                         dns.withdrawal(), PeerList.of(settings, registry).size() + 1));
-        settings.peers().store().ifPresent(store -> remedy.check(store, registry));
-        remedy.check(settings, registry.services().values());
-        CertificateSettingsWarnings.tell(settings, registry, remedy::warn);
-        UnsupportedProxySettingWarnings.tell(settings, registry.services().values(), remedy::warn);
+        settings.peers().store().ifPresent(store -> warnings.check(store, registry));
+        warnings.check(settings, registry.services().values());
+        CertificateSettingsWarnings.report(settings, registry, warnings::warn);
+        UnsupportedProxySettingWarnings.report(settings, registry.services().values(), warnings::warn);
         if (settings.discovery().isEmpty()) {
             settings.statusPage().stream()
                     .flatMap(page -> page.services().stream())
                     .filter(name -> registry.service(name).isEmpty())
-                    .forEach(name -> remedy.warn(
+                    .forEach(name -> warnings.warn(
                             "status_page.services",
                             "names " + name
                                     + ", which services.yaml lacks, so the status page shows it as"
                                     + " unknown; expected the name of a service"));
             registry.discovery().hosts().keySet().stream()
                     .sorted()
-                    .forEach(host -> remedy.warn(
+                    .forEach(host -> warnings.warn(
                             "http." + host,
                             "has no backends, so this node does not serve it; to find its backends from"
                                     + " container labels, add 'discovery: {}' in watcher.yaml"));
@@ -69,13 +69,13 @@ public final class ConfigurationWarnings {
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
         if (anyPrimary && settings.haproxy().masterSocket().isEmpty()) {
-            remedy.warn(
+            warnings.warn(
                     "haproxy.master_socket",
                     "is not set, so after a failover Outrider cannot close sessions to the former primary in old"
                             + " HAProxy workers (left by a reload); start HAProxy with '-W -S /run/haproxy/master.sock,mode,660',"
                             + " and write 'master_socket: /run/haproxy/master.sock' below 'haproxy:' in watcher.yaml");
         }
-        return List.copyOf(remedy.lines);
+        return List.copyOf(warnings.lines);
     }
 
     private void check(NodeSettings settings, Collection<Service> services) {

@@ -36,13 +36,13 @@ public final class InsecureAccessWarnings {
      * distributed registry may do.
      */
     public static List<String> of(NodeSettings settings, Registry registry, DistributionSettings distribution) {
-        InsecureAccessWarnings remedy = new InsecureAccessWarnings(settings);
-        remedy.checkApi();
-        remedy.checkPeers(registry);
-        remedy.checkForwardedHeaders();
+        InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
+        warnings.checkApi();
+        warnings.checkPeers(registry);
+        warnings.checkForwardedHeaders();
         if (distribution.method() != DistributionSettings.Method.NONE
                 && settings.registryMay().isEmpty()) {
-            remedy.warn(
+            warnings.warn(
                     "registry_may",
                     "is not set, so every user who can change services.yaml at its source (distribution.yaml, method: "
                             + distribution.method().key()
@@ -51,12 +51,12 @@ public final class InsecureAccessWarnings {
         }
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
-            remedy.warn(
+            warnings.warn(
                     "peers.token_file",
                     "is not set, so services.yaml is not shared (distribution.yaml, method: peers); expected a file with the"
                             + " same token on all nodes: openssl rand -hex 32");
         }
-        return remedy.lines;
+        return warnings.lines;
     }
 
     private void checkApi() {
@@ -132,40 +132,40 @@ public final class InsecureAccessWarnings {
             Registry registry,
             Collection<Path> files,
             Function<Path, Optional<PathWritableByOtherUsers>> writers) {
-        InsecureAccessWarnings remedy = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
         Set<Path> reported = new HashSet<>();
-        Look look = (setting, path, consequence) -> writers.apply(path)
+        PathCheck check = (setting, path, consequence) -> writers.apply(path)
                 .filter(open -> reported.add(open.at()))
-                .ifPresent(open -> remedy.warn(
+                .ifPresent(open -> warnings.warn(
                         setting,
                         open.at() + " can be written by " + open.who() + ", which is enough to " + consequence
                                 + "; expected " + open.remedy()));
-        files.forEach(file -> look.at("configuration", file, "decide what this node serves and runs"));
+        files.forEach(file -> check.at("configuration", file, "decide what this node serves and runs"));
         settings.templates().stream()
                 .map(NodeSettings.Template::input)
                 .filter(Predicate.not(input -> input.startsWith(NodeSettings.Template.BUILTIN)))
-                .forEach(input -> look.at("templates", Path.of(input), "write the proxies' configuration"));
+                .forEach(input -> check.at("templates", Path.of(input), "write the proxies' configuration"));
         for (Map.Entry<String, Path> secret :
                 SecretFilePaths.of(settings, registry).entrySet()) {
             // Only the directory is checked here. A secret file that others can write is refused and reported
             // elsewhere.
             Path directory = secret.getValue().toAbsolutePath().resolveSibling("");
-            look.at(secret.getKey(), directory, "replace the secret");
+            check.at(secret.getKey(), directory, "replace the secret");
         }
         settings.rights()
                 .readFilesIn()
                 .orElse(List.of())
-                .forEach(place -> look.at(
+                .forEach(place -> check.at(
                         "registry_may.read_files_in",
                         place,
                         "make services.yaml read other files through" + " symbolic links"));
-        look.at("state_dir", settings.stateDir(), "change what is served after a restart");
-        return remedy.lines;
+        check.at("state_dir", settings.stateDir(), "change what is served after a restart");
+        return warnings.lines;
     }
 
     /** Checks who can write a path, and adds a warning with the given consequence. */
     @FunctionalInterface
-    private interface Look {
+    private interface PathCheck {
         void at(String setting, Path path, String consequence);
     }
 
@@ -175,11 +175,12 @@ public final class InsecureAccessWarnings {
      * @param isForEverybody tests whether the UNIX socket at a path is open to all users
      */
     public static List<String> ofSockets(NodeSettings settings, Predicate<Path> isForEverybody) {
-        InsecureAccessWarnings remedy = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
         NodeSettings.Haproxy haproxy = settings.haproxy();
-        haproxy.socket().ifPresent(socket -> remedy.checkSocket("haproxy.socket", socket, isForEverybody));
-        haproxy.masterSocket().ifPresent(socket -> remedy.checkSocket("haproxy.master_socket", socket, isForEverybody));
-        return remedy.lines;
+        haproxy.socket().ifPresent(socket -> warnings.checkSocket("haproxy.socket", socket, isForEverybody));
+        haproxy.masterSocket()
+                .ifPresent(socket -> warnings.checkSocket("haproxy.master_socket", socket, isForEverybody));
+        return warnings.lines;
     }
 
     private void checkSocket(String setting, String socket, Predicate<Path> isForEverybody) {

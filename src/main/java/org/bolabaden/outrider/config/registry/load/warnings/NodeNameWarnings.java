@@ -38,8 +38,12 @@ public final class NodeNameWarnings {
 
     /** Returns one line for each warning. Each line begins with the key that it concerns. */
     public static List<String> of(NodeSettings settings, Registry registry) {
-        NodeNameWarnings remedy = new NodeNameWarnings(settings, registry);
-        return Stream.of(remedy.nothingLocal(), remedy.otherNameInStore(), remedy.nearNames(), remedy.sharedAddresses())
+        NodeNameWarnings warnings = new NodeNameWarnings(settings, registry);
+        return Stream.of(
+                        warnings.nothingLocal(),
+                        warnings.otherNameInStore(),
+                        warnings.nearNames(),
+                        warnings.sharedAddresses())
                 .flatMap(List::stream)
                 .toList();
     }

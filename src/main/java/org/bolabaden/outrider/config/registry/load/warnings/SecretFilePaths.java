@@ -30,27 +30,27 @@ public final class SecretFilePaths {
         found.add("api.tls.key_file", settings.api().tls().map(tls -> tls.own().key()));
         found.add("peers.token_file", settings.peers().tokenFile());
         found.add("peers.key_file", settings.peers().credentials().map(HealthCheckTlsSettings.Credentials::key));
-        settings.peers().store().ifPresent(found::look);
+        settings.peers().store().ifPresent(found::collect);
         found.add("otlp.headers_file", settings.otlp().headersFile());
         found.add(
                 "certificates.external_account.key_file",
                 settings.certificates()
                         .flatMap(CertificateSettings::externalAccount)
                         .map(CertificateSettings.ExternalAccount::keyFile));
-        settings.dns().ifPresent(dns -> found.look(dns.provider()));
-        settings.receivers().forEach(receiver -> found.look("notify." + receiver.name(), receiver.target()));
+        settings.dns().ifPresent(dns -> found.collect(dns.provider()));
+        settings.receivers().forEach(receiver -> found.collect("notify." + receiver.name(), receiver.target()));
         settings.heartbeat().ifPresent(heartbeat -> found.add("heartbeat.url_file", heartbeat.url()));
-        registry.services().values().forEach(found::look);
+        registry.services().values().forEach(found::collect);
         return Collections.unmodifiableMap(found.paths);
     }
 
-    private void look(PeerStateStoreSettings store) {
+    private void collect(PeerStateStoreSettings store) {
         String path = "peers." + (store instanceof PeerStateStoreSettings.Etcd ? "etcd" : "redis");
         add(path + ".password_file", store.login().map(LoginCredentials::passwordFile));
         add(path + ".key", store.credentials().map(HealthCheckTlsSettings.Credentials::key));
     }
 
-    private void look(DnsSettings.Provider provider) {
+    private void collect(DnsSettings.Provider provider) {
         switch (provider) {
             case DnsSettings.Cloudflare cloudflare -> {
                 add("dns.token_file", cloudflare.tokenFile());
@@ -60,7 +60,7 @@ public final class SecretFilePaths {
         }
     }
 
-    private void look(String path, NotificationReceiver.Target target) {
+    private void collect(String path, NotificationReceiver.Target target) {
         switch (target) {
             case NotificationReceiver.Webhook hook -> {
                 add(path + ".url_file", hook.url());
@@ -82,18 +82,18 @@ public final class SecretFilePaths {
         }
     }
 
-    private void look(Service service) {
+    private void collect(Service service) {
         String path = service.section().key() + "." + service.name();
         service.sentinel().ifPresent(sentinel -> {
             add(path + ".sentinel.password-file", sentinel.redis().map(LoginCredentials::passwordFile));
             add(path + ".sentinel.sentinel-password-file", sentinel.login().map(LoginCredentials::passwordFile));
         });
-        service.backends().forEach(backend -> look(path + ".check", backend.check()));
+        service.backends().forEach(backend -> collect(path + ".check", backend.check()));
     }
 
-    private void look(String path, HealthCheckDefinition check) {
+    private void collect(String path, HealthCheckDefinition check) {
         if (check instanceof HealthCheckDefinition.Several several) {
-            several.parts().forEach(part -> look(path, part));
+            several.parts().forEach(part -> collect(path, part));
         } else if (check instanceof HealthCheckDefinition.Redis redis) {
             add(path + ".password-file", redis.login().map(LoginCredentials::passwordFile));
         }

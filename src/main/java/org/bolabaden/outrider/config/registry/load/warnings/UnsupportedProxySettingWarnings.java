@@ -15,7 +15,7 @@ final class UnsupportedProxySettingWarnings {
     private UnsupportedProxySettingWarnings() {}
 
     /** Reports each warning with the path of its key. */
-    static void tell(NodeSettings settings, Collection<Service> services, BiConsumer<String, String> say) {
+    static void report(NodeSettings settings, Collection<Service> services, BiConsumer<String, String> warn) {
         List<String> inputs =
                 settings.templates().stream().map(NodeSettings.Template::kind).toList();
         Set<Integer> byName = services.stream()
@@ -24,7 +24,7 @@ final class UnsupportedProxySettingWarnings {
                 .collect(Collectors.toSet());
         for (Service service : services) {
             BiConsumer<String, String> of =
-                    (key, what) -> say.accept(service.section().key() + "." + service.name() + key, what);
+                    (key, what) -> warn.accept(service.section().key() + "." + service.name() + key, what);
             boolean http = service.section() == RegistrySection.HTTP;
             if (http && inputs.contains("builtin:haproxy-http")) {
                 ofHaproxy(service.site(), of);
@@ -43,7 +43,7 @@ final class UnsupportedProxySettingWarnings {
                                 + " but no built-in template applies them on this node; add one under"
                                 + " 'templates:' in watcher.yaml, or use service.site in your own template");
             }
-            if (!service.wire().verified()) {
+            if (!service.protocol().verified()) {
                 of.accept(
                         ".tls.verify",
                         "is false, so any machine between the nodes can intercept the traffic; expected tls.ca with"
@@ -58,33 +58,33 @@ final class UnsupportedProxySettingWarnings {
         }
     }
 
-    private static void ofHaproxy(Site site, BiConsumer<String, String> say) {
+    private static void ofHaproxy(Site site, BiConsumer<String, String> warn) {
         site.entryPoint()
                 .options()
-                .ifPresent(options -> say.accept(
+                .ifPresent(options -> warn.accept(
                         ".https.options",
                         "work only in Traefik and may require mTLS, so HAProxy answers 503 for this service; serve"
                                 + " it with the template builtin:traefik-http"));
         site.entryPoint()
                 .resolver()
                 .ifPresent(
-                        resolver -> say.accept(
+                        resolver -> warn.accept(
                                 ".https.resolver",
                                 "works only in Traefik; for HAProxy, put the certificate into the directory of haproxy.certificate"));
     }
 
-    private static void ofTraefik(Service service, NodeSettings.Traefik traefik, BiConsumer<String, String> say) {
-        Site.Entrance entryPoint = service.site().entryPoint();
+    private static void ofTraefik(Service service, NodeSettings.Traefik traefik, BiConsumer<String, String> warn) {
+        Site.EntryPoint entryPoint = service.site().entryPoint();
         if (service.site().maxSessions().isPresent()) {
-            say.accept(
+            warn.accept(
                     ".max_sessions",
                     "works only in HAProxy, and Traefik ignores it; for Traefik, add an inFlightReq middleware to the service");
         }
         if (!service.site().errorPages().isEmpty()) {
-            say.accept(".error_pages", "work only in HAProxy; for Traefik, add an 'errors' middleware to the service");
+            warn.accept(".error_pages", "work only in HAProxy; for Traefik, add an 'errors' middleware to the service");
         }
-        if (service.wire().proxyProtocol() != 0) {
-            say.accept(
+        if (service.protocol().proxyProtocol() != 0) {
+            warn.accept(
                     ".send_proxy",
                     "Traefik cannot send the PROXY protocol to http backends, so they refuse its requests; expected"
                             + " the template builtin:haproxy-http in watcher.yaml,"
@@ -92,7 +92,7 @@ final class UnsupportedProxySettingWarnings {
         }
         if (traefik.httpsEntryPoint().isEmpty()
                 && entryPoint.options().or(entryPoint::resolver).isPresent()) {
-            say.accept(
+            warn.accept(
                     ".https",
                     "cannot be applied" + (entryPoint.options().isPresent() ? ", so no client is served" : "")
                             + "; set traefik.https_entrypoint in watcher.yaml");

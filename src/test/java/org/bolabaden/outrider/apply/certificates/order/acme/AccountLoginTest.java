@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class AccountLoginTest {
                 assertThat(AcmeErrorTranslator.isAccountClosed(failure)).isFalse();
             }
 
-            Files.writeString(key, Authority.EXTERNAL_KEY + "\n");
+            Files.writeString(key, PebbleCa.EXTERNAL_KEY + "\n");
             URL created = account(ca);
             Files.delete(key);
 
@@ -64,7 +64,7 @@ class AccountLoginTest {
         try (PebbleServer pebble = new PebbleServer(directory, FreePorts.next(), FreePorts.next()).start()) {
             CaFront front = pebble.behindAFront();
             front.accountPolicy = habit.policy;
-            AcmeClient ca = pebble.boundBy(Files.writeString(directory.resolve("eab.key"), Authority.EXTERNAL_KEY));
+            AcmeClient ca = pebble.boundBy(Files.writeString(directory.resolve("eab.key"), PebbleCa.EXTERNAL_KEY));
             URL created = account(ca);
 
             if (habit != Habit.DEMANDS_THE_BINDING) {

@@ -13,7 +13,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
-import org.bolabaden.outrider.acceptance.Authority;
+import org.bolabaden.outrider.acceptance.PebbleCa;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -47,7 +47,7 @@ public final class PebbleServer implements AutoCloseable {
                 {"pebble": {"listenAddress": "127.0.0.1:%s", "managementListenAddress": "127.0.0.1:%s", "httpPort": %s, "tlsPort": %3$s,
                   "certificate": "%4$s", "privateKey": "%5$s", "externalAccountMACKeys": {"customer": "%6$s"}, "retryAfter": {"authz": 1, "order": 1}}}
                 """.formatted(
-                        port, management, httpPort, own.certificate(), own.key(), Authority.EXTERNAL_KEY));
+                        port, management, httpPort, own.certificate(), own.key(), PebbleCa.EXTERNAL_KEY));
     }
 
     private static String program() {
@@ -76,7 +76,7 @@ public final class PebbleServer implements AutoCloseable {
 
     /** Puts a proxy before it, at which all clients ask from now on. */
     public CaFront behindAFront() throws IOException, GeneralSecurityException {
-        front = new CaFront(own, pki.authority(), port);
+        front = new CaFront(own, pki.ca(), port);
         return front;
     }
 
@@ -88,7 +88,7 @@ public final class PebbleServer implements AutoCloseable {
     /** The line of watcher.yaml for it. */
     public String settings() {
         return "certificates: {email: admin@example.org, directory: '%s', ca_file: %s%s}"
-                .formatted(url(), pki.authority(), binding);
+                .formatted(url(), pki.ca(), binding);
     }
 
     URI url() {
@@ -99,7 +99,7 @@ public final class PebbleServer implements AutoCloseable {
     AcmeClient boundBy(Path keyFile) {
         return new AcmeClient(
                 url(),
-                Optional.of(pki.authority()),
+                Optional.of(pki.ca()),
                 "admin@example.org",
                 AcmeKeyPairs.fresh(),
                 Optional.of(new CertificateSettings.ExternalAccount("customer", keyFile)),
@@ -108,7 +108,7 @@ public final class PebbleServer implements AutoCloseable {
 
     /** Deactivates an account, as its owner does after its key has leaked. */
     public void deactivate(KeyPair account) throws OrderException, AcmeException {
-        AcmeSession session = new AcmeSession(url(), Optional.of(pki.authority()), Duration.ofMinutes(1));
+        AcmeSession session = new AcmeSession(url(), Optional.of(pki.ca()), Duration.ofMinutes(1));
         new AccountBuilder()
                 .onlyExisting()
                 .useKeyPair(account)
@@ -138,7 +138,7 @@ public final class PebbleServer implements AutoCloseable {
                 "--noproxy",
                 "*",
                 "--cacert",
-                pki.authority().toString(),
+                pki.ca().toString(),
                 "-d",
                 JsonNodeFactory.instance
                         .objectNode()

@@ -333,7 +333,7 @@ class NodeSettingsLoadTest {
                 .read()
                 .settings();
 
-        HealthCheckDampingSettings rules = settings.healthChecks().judgement();
+        HealthCheckDampingSettings rules = settings.healthChecks().damping();
         assertThat(rules.flap().orElseThrow().halfLife()).isEqualTo(Duration.ofMinutes(2));
         assertThat(rules.isolation()).isEmpty();
         assertThat(rules.slowPace()).isEmpty();
@@ -345,7 +345,7 @@ class NodeSettingsLoadTest {
                 .read()
                 .settings()
                 .healthChecks()
-                .judgement();
+                .damping();
     }
 
     @Test

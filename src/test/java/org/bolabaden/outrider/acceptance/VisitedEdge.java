@@ -1,9 +1,0 @@
-package org.bolabaden.outrider.acceptance;
-
-/** Where clients come in: the Traefik of a node. */
-public interface VisitedEdge {
-    String address();
-
-    /** When it was started last, in milliseconds since the epoch. */
-    long traefikSince();
-}

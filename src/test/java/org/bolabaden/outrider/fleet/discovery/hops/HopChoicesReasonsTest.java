@@ -1,0 +1,171 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.telling;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What node1 reports of its hop to another node: the kind, the remedy, and whether the hop counts as broken. */
+class HopChoicesReasonsTest {
+    private static final NodeRoute SHOP = route("shop.example.org");
+
+    private final HopChoicesFleet fleet = new HopChoicesFleet();
+
+    @BeforeEach
+    void bothNodesAreSetUpForTheProxyHop() {
+        fleet.has(2, entryPoint(NODES), SHOP);
+    }
+
+    private HopToPeerEntryPoint hop() {
+        return fleet.choices().to(https(2));
+    }
+
+    private void goesByHeadersWithoutAlert(String reason) {
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
+        assertThat(hop().reason()).contains(reason);
+        assertThat(hop().broken()).isFalse();
+    }
+
+    @Test
+    void aProvenProxyHopNeedsNoRemedy() {
+        fleet.reachesByProxy(2);
+
+        assertThat(hop())
+                .isEqualTo(new HopToPeerEntryPoint(
+                        node(2), EntryPointScheme.HTTPS, HopToPeerEntryPoint.Kind.PROXY, "", false, Optional.empty()));
+    }
+
+    @Test
+    void aHopThatIsStillBeingProvenIsNotBroken() {
+        goesByHeadersWithoutAlert("forwarding to node2 has not passed a probe yet");
+
+        fleet.proven(2, true, true, true);
+        goesByHeadersWithoutAlert("forwarding through HAProxy has not passed a probe yet");
+    }
+
+    @Test
+    void aFaultOfThisNodesHaproxyBreaksTheHopAndIsItsReason() {
+        fleet.proven(2, true, true, true);
+        fleet.faults.put(https(2), "HAProxy does not answer");
+
+        assertThat(hop().kind()).isEqualTo(HopToPeerEntryPoint.Kind.HEADERS);
+        assertThat(hop().reason()).isEqualTo("HAProxy does not answer");
+        assertThat(hop().broken()).isTrue();
+    }
+
+    @Test
+    void aMasqueradeBreaksTheHopToANodeThatHasRoutes() {
+        fleet.isMasqueradedAt(2);
+
+        assertThat(hop().reason()).contains("masquerades", "never trust the gateway");
+        assertThat(hop().broken()).isTrue();
+    }
+
+    @Test
+    void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
+                Map.of(EntryPointScheme.HTTPS, entryPoint(NODES), EntryPointScheme.HTTP, entryPoint(NODES));
+        fleet.has(
+                2,
+                new TraefikCapabilities(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                SHOP);
+        fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
+
+        HopToPeerEntryPoint plain = fleet.choices().to(http(2));
+
+        assertThat(plain.reason()).contains("masquerades");
+        assertThat(plain.broken()).isFalse();
+    }
+
+    @Test
+    void aMasqueradeBreaksNothingIfTheOwnerIsNotSetUpForTheProxyHop() {
+        fleet.has(2, entryPoint(), SHOP);
+        fleet.isMasqueradedAt(2);
+
+        goesByHeadersWithoutAlert("masquerades");
+    }
+
+    @Test
+    void anOwnerThatReportsNoSettingsIsCalledAnEarlierRelease() {
+        fleet.routesByNode.put(node(2), at("10.8.0.2", SHOP));
+
+        goesByHeadersWithoutAlert("node2 runs an earlier release");
+    }
+
+    @Test
+    void aNodeWithoutHaproxyGoesByHeadersWhateverWasProvenBefore() {
+        fleet.reachesByProxy(2);
+        fleet.routesByNode.put(node(1), telling(at("10.8.0.1"), false, entryPoint()));
+
+        goesByHeadersWithoutAlert("this node needs a HAProxy");
+    }
+
+    @Test
+    void aNodeWithoutAKeyForItsHaproxyGoesByHeaders() {
+        fleet.reachesByProxy(2);
+        fleet.key = "";
+
+        goesByHeadersWithoutAlert("this node needs a HAProxy");
+    }
+
+    @Test
+    void anOwnerWithoutTheProxyLineIsGivenItBeforeAnyProof() {
+        fleet.has(2, entryPoint(), SHOP);
+
+        goesByHeadersWithoutAlert("--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3");
+    }
+
+    @Test
+    void anOwnerThatIgnoresTheProxyHeaderIsGivenTheLine() {
+        fleet.reaches(2);
+
+        goesByHeadersWithoutAlert("node2 does not accept the PROXY protocol from this node");
+    }
+
+    @Test
+    void anAddressThatLeadsToAnotherEntryPointIsNamed() {
+        fleet.proven(2, false, false, false);
+
+        goesByHeadersWithoutAlert("https://10.8.0.2:443 does not lead to the entry point websecure of node2");
+    }
+
+    @Test
+    void onADetourTheRemedyIsForTheNodeOnTheWay() {
+        fleet.has(2, entryPoint());
+        fleet.has(3, entryPoint(NODES), SHOP);
+        fleet.reachesNode3ByWayOfNode2();
+
+        HopToPeerEntryPoint hop = fleet.choices().to(https(3));
+
+        assertThat(hop.detour()).hasValue(node(2));
+        assertThat(hop.reason()).startsWith("node2 does not accept the PROXY protocol");
+    }
+
+    @Test
+    void aDetourByANodeWhoseRoutesAreUnknownIsNotTaken() {
+        fleet.routesByNode.remove(node(2));
+        fleet.has(3, entryPoint(NODES), SHOP);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(fleet.choices().to(https(3)).detour()).isEmpty();
+        assertThat(fleet.choices().edge(https(3))).hasValue(URI.create("https://10.8.0.3:443"));
+    }
+}

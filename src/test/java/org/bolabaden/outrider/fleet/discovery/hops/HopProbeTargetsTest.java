@@ -1,0 +1,208 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.NODES;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.http;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.https;
+import static org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet.node;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.entryPoint;
+import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
+import org.bolabaden.outrider.fleet.discovery.connectivity.BrokenPeerLinkDetector;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HaproxyHopProber;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.connectivity.PeerEntryPointProber;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+
+/** Which hops node1 has to probe and which links it watches, given the other nodes' routes. */
+class HopProbeTargetsTest {
+    private static final Endpoint BIND = new Endpoint("127.0.0.1", 9444);
+    private static final NodeRoute SHOP = route("shop.example.org");
+
+    private final HopChoicesFleet fleet = new HopChoicesFleet();
+
+    private static NodeRoutes withEntryPoints(String address, Optional<String> plain, boolean redirects) {
+        return new NodeRoutes(
+                URI.create("https://" + address),
+                plain.map(_ -> URI.create("http://" + address)),
+                new TraefikEntryPointNames(Optional.of("websecure"), plain, true, redirects),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private Map<NodeEntryPoint, PeerEntryPointProber.Request> questions() {
+        return new HopProbeTargets(fleet.choices()).ownerRequests();
+    }
+
+    private HaproxyHopProber.Request listenerQuestion() {
+        return new HopProbeTargets(fleet.choices()).listenerRequest(BIND, fleet.proofs);
+    }
+
+    @Test
+    void everyEntryPointOfEveryOtherNodeIsProvenAtItsOwnPort() {
+        fleet.has(2, entryPoint());
+        fleet.routesByNode.put(node(3), withEntryPoints("10.8.0.3", Optional.empty(), false));
+
+        assertThat(fleet.choices().entryPoints()).containsExactly(https(2), http(2), https(3));
+        assertThat(questions().values())
+                .extracting(request -> request.address().toString())
+                .containsExactly("10.8.0.2:443", "10.8.0.2:80", "10.8.0.3:443");
+    }
+
+    @Test
+    void aNodeThatRedirectsAllPlainRequestsProvesNoPlainHop() {
+        fleet.routesByNode.put(node(1), withEntryPoints("10.8.0.1", Optional.of("web"), true));
+        fleet.has(2, entryPoint());
+
+        assertThat(questions()).containsOnlyKeys(https(2));
+    }
+
+    @Test
+    void thisNodeNamesOnlyTheEntryPointsThatItHas() {
+        assertThat(fleet.choices().ownEntryPoints()).containsExactly("websecure", "web");
+
+        fleet.routesByNode.put(node(1), withEntryPoints("10.8.0.1", Optional.empty(), false));
+        assertThat(fleet.choices().ownEntryPoints()).containsExactly("websecure");
+    }
+
+    @Test
+    void anEdgeThatIsGivenByNameIsProvenAndWatchedOnceTheNameIsResolved() {
+        fleet.routesByNode.put(node(2), at("node2"));
+        assertThat(questions()).isEmpty();
+        assertThat(new HopProbeTargets(fleet.choices()).linked()).isEmpty();
+
+        fleet.resolved.put("node2", List.of(InetAddress.ofLiteral("10.8.0.2")));
+        assertThat(questions().get(https(2)).address()).isEqualTo(new Endpoint("10.8.0.2", 443));
+        assertThat(new HopProbeTargets(fleet.choices()).linked()).containsOnlyKeys(node(2));
+    }
+
+    @Test
+    void theProxyHeaderIsTriedOnlyWhereTheOwnerIsSetUpForIt() {
+        fleet.has(2, entryPoint(NODES));
+        fleet.has(3, entryPoint());
+
+        assertThat(questions().get(https(2)).wantsProxy()).isTrue();
+        assertThat(questions().get(https(3)).wantsProxy()).isFalse();
+    }
+
+    @Test
+    void aChangeOfTheOwnersSettingsAsksForANewProof() {
+        fleet.has(2, entryPoint(NODES));
+        PeerEntryPointProber.Request before = questions().get(https(2));
+
+        fleet.has(2, entryPoint(NODES), SHOP);
+        assertThat(questions().get(https(2))).as("a new route").isEqualTo(before);
+
+        fleet.has(2, entryPoint("10.8.0.3"), SHOP);
+        assertThat(questions().get(https(2))).isNotEqualTo(before);
+    }
+
+    @Test
+    void aMissingLinkIsNotProvenUntilItIsBackThoughTheDetourStillLasts() {
+        fleet.has(2, entryPoint());
+        fleet.has(3, entryPoint());
+        fleet.reachesNode3ByWayOfNode2();
+        assertThat(questions()).containsOnlyKeys(https(2), http(2));
+
+        fleet.reports(1, new NodeLinkReport(Set.of(), Map.of(node(3), node(2))));
+        assertThat(questions().get(https(3)).address()).isEqualTo(new Endpoint("10.8.0.3", 443));
+    }
+
+    @Test
+    void anUnreachedNodeWithoutADetourIsStillTried() {
+        fleet.has(3, entryPoint());
+        fleet.reports(1, new NodeLinkReport(Set.of(node(3)), Map.of()));
+
+        assertThat(questions()).containsKey(https(3));
+    }
+
+    @Test
+    void haproxyIsTriedWithEachLivingHostOfTheOwnerOnce() {
+        NodeRoute api = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+        fleet.has(2, entryPoint(NODES), route("old.example.org").gone(NOW), SHOP, api);
+        fleet.reachesByProxy(2);
+
+        assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(https(2), List.of("shop.example.org")));
+    }
+
+    @Test
+    void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
+        Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints =
+                Map.of(EntryPointScheme.HTTP, entryPoint(NODES));
+        NodeRoute blog = route("blog.example.org")
+                .with(EntryPointScheme.HTTP, new OwnerRouter(9, 9, "", HeaderHopRequirements.NONE));
+        fleet.has(
+                2,
+                new TraefikCapabilities(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                SHOP,
+                blog);
+        fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));
+
+        assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(http(2), List.of("blog.example.org")));
+    }
+
+    @Test
+    void haproxyIsNotTriedForAnOwnerThatIgnoresTheHeaderOrHasDroppedItsLine() {
+        fleet.has(2, entryPoint(NODES), SHOP);
+        fleet.reaches(2);
+        fleet.has(3, entryPoint(), SHOP);
+        fleet.reachesByProxy(3);
+
+        assertThat(listenerQuestion().hosts()).isEmpty();
+    }
+
+    @Test
+    void onADetourHaproxyIsTriedByTheProofOfTheNodeOnTheWay() {
+        fleet.has(2, entryPoint(NODES));
+        fleet.has(3, entryPoint(), SHOP);
+        fleet.reachesByProxy(2);
+        fleet.reachesNode3ByWayOfNode2();
+
+        assertThat(listenerQuestion().hosts()).containsEntry(https(3), List.of("shop.example.org"));
+    }
+
+    @Test
+    void thisNodesTraefikIsSoughtAtItsEdgeAndThenOnTheLoopback() {
+        assertThat(listenerQuestion().ownEdges())
+                .containsExactly(new Endpoint("10.8.0.1", 443), new Endpoint("127.0.0.1", 443));
+    }
+
+    @Test
+    void theLinkWatchLearnsOfEachOtherNodeWhetherItCanBeADetour() {
+        NodeLinkReport partial = new NodeLinkReport(Set.of(node(3)), Map.of());
+        fleet.has(2, entryPoint(NODES));
+        fleet.reports(2, partial);
+        fleet.reachesByProxy(2);
+        fleet.routesByNode.put(node(3), at("10.8.0.3"));
+
+        assertThat(new HopProbeTargets(fleet.choices()).linked())
+                .isEqualTo(Map.of(
+                        node(2),
+                                new BrokenPeerLinkDetector.Other(
+                                        new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
+                        node(3),
+                                new BrokenPeerLinkDetector.Other(
+                                        new Endpoint("10.8.0.3", 443), Optional.empty(), false)));
+    }
+}

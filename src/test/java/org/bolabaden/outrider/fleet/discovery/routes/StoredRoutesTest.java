@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.fleet.discovery.routes;
+
+import java.nio.file.Path;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.released.StoredFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The nodes' routes and the owners of names are written as the releases wrote them. */
+class StoredRoutesTest {
+    @TempDir
+    Path scratch;
+
+    @Test
+    void routesAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack(
+                "discovered.json",
+                scratch,
+                (from, to) ->
+                        NodeRoutesFile.in(to).write(NodeRoutesFile.in(from).read()));
+    }
+
+    @Test
+    void ownersAreWrittenBackUnchanged() throws Exception {
+        StoredFiles.assertReleasedAreWrittenBack(
+                "owners.json", scratch, (from, to) -> OwnersFile.read(from).write(to));
+    }
+}
