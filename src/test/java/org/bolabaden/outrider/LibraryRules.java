@@ -125,7 +125,7 @@ abstract class LibraryRules {
     void whatSentinelsSayComesInByAConnector() {
         assertThat(usersOf("io.smallrye.reactive.messaging.connector.InboundConnector"))
                 .containsExactly("health.sentinel.sessions.SentinelConnector");
-        assertThat(callersOf(ROOT + "health.sentinel.PrimaryTrackingStage", "heard"))
+        assertThat(callersOf(ROOT + "health.sentinel.PrimaryTrackingStage", "observe"))
                 .isNotEmpty()
                 .isEqualTo(subscribersOf("sentinel-signals"));
     }

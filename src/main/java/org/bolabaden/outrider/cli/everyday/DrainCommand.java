@@ -76,7 +76,7 @@ public final class DrainCommand extends JsonOutputBaseCommand {
         DrainWait.Outcome outcome = wait
                 ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.usualLimit(drain)))
                 : new DrainWait.Outcome(drain, true);
-        return tell(outcome.drain(), outcome.done(), unused -> {});
+        return tell(outcome.drain(), outcome.done(), _ -> {});
     }
 
     private ObjectNode request() {
