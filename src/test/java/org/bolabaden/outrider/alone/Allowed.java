@@ -66,6 +66,17 @@ enum Allowed {
             return history.commands(0, at).anyMatch(command -> command.setsWeight() && !command.sets("weight 0"));
         }
     },
+    SLOW_AT_THE_START("It misses servers that were mostly slow then") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.round
+                    .kill
+                    .filter(kill -> kill.restartAt() < at
+                            && history.behaviours(server, kill.restartAt() + StateRules.SLACK, at)
+                                    .allMatch(Behaviour.SLOW::equals))
+                    .isPresent();
+        }
+    },
     UNCHECKED_SERVER_IS_DAMPED("A listed server without `check` in haproxy.cfg gets flap damping") {
         @Override
         boolean applies(History history, int server, double at) {

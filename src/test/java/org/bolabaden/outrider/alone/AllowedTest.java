@@ -14,4 +14,10 @@ class AllowedTest {
     void theManualHasEachDifferenceFromHaproxyAlone(Allowed difference) throws IOException {
         assertThat(Files.readString(Path.of("docs/limits.md"))).containsIgnoringWhitespaces(difference.documented);
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void theManualHasEachHarmThatIsNoFinding(DocumentedHarm harm) throws IOException {
+        assertThat(Files.readString(Path.of("docs/limits.md"))).containsIgnoringWhitespaces(harm.documented);
+    }
 }

@@ -108,7 +108,7 @@ final class AppServer {
         } else if (behaviour == Behaviour.FAILS_PAGES) {
             respond(socket, request, "500 Error", "");
         } else if (isOverLimit(request)) {
-            respond(socket, request, limit.status() + " Too Many Requests", "");
+            respond(socket, request, limit.status() + " " + RateLimit.REASON, "");
         } else {
             boolean slow = behaviour == Behaviour.SLOW;
             String head = pageStatus(request) + "\r\n" + (slow ? Outcome.SLOW : Outcome.SERVED).header + "\r\n"

@@ -1,7 +1,11 @@
 package org.bolabaden.outrider.alone;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares what the same requests got from both HAProxies, by a sign test. If Outrider does no harm, a request that
@@ -18,10 +22,38 @@ final class ClientRules {
     private ClientRules() {}
 
     static Optional<String> worse(History history, Outcome bad) {
+        return lead(
+                differing(history, bad).stream()
+                        .filter(request -> harmOf(history, request).isEmpty())
+                        .toList(),
+                bad);
+    }
+
+    /** Describes how clients have fared worse, if only a {@link DocumentedHarm} keeps that from being a finding. */
+    static Optional<String> documentedHarm(History history) {
+        return Stream.of(Outcome.FAILED, Outcome.SLOW)
+                .filter(bad -> worse(history, bad).isEmpty())
+                .flatMap(bad -> {
+                    List<History.Request> differing = differing(history, bad);
+                    Map<DocumentedHarm, Long> harms = differing.stream()
+                            .flatMap(request -> harmOf(history, request).stream())
+                            .collect(Collectors.groupingBy(harm -> harm, TreeMap::new, Collectors.counting()));
+                    return lead(differing, bad).map(lead -> lead + ": " + harms).stream();
+                })
+                .findFirst();
+    }
+
+    private static Optional<DocumentedHarm> harmOf(History history, History.Request request) {
+        return Stream.of(DocumentedHarm.values())
+                .filter(harm -> request.ours().compareTo(request.alone()) > 0 && harm.explains(history, request))
+                .findFirst();
+    }
+
+    private static List<History.Request> differing(History history, Outcome bad) {
         if (history.backend.affinity().remembers()) {
-            return Optional.empty();
+            return List.of();
         }
-        List<History.Request> differing = history.requests.stream()
+        return history.requests.stream()
                 .filter(request ->
                         (request.ours().compareTo(bad) >= 0) != (request.alone().compareTo(bad) >= 0))
                 .filter(request -> isSteady(history, request.at()))
@@ -37,6 +69,9 @@ final class ClientRules {
                                 .noneMatch(server -> history.wasHealthy(server, request.at(), request.at())
                                         && Allowed.TRIAL_AFTER_ERRORS.applies(history, server, request.at())))
                 .toList();
+    }
+
+    private static Optional<String> lead(List<History.Request> differing, Outcome bad) {
         long ours = differing.stream()
                 .filter(request -> request.ours().compareTo(bad) >= 0)
                 .count();

@@ -69,6 +69,10 @@ record Comparison(Path directory, int atOnce) {
         List<History.Request> requests =
                 histories.stream().flatMap(history -> history.requests.stream()).toList();
         findings.forEach(System.out::println);
+        histories.forEach(history -> ClientRules.documentedHarm(history)
+                .ifPresent(harm -> System.out.printf(
+                        "%d/%d harms clients within the documented limits: %s%n",
+                        scenario.seed(), history.backend.number(), harm)));
         System.out.println("%s: %d backends, %d findings, %.0f s, %d pauses; requests: %s"
                 .formatted(
                         scenario,

@@ -4,7 +4,8 @@ package org.bolabaden.outrider.alone;
 record RateLimit(double perSecond, int status) {
     static final RateLimit NONE = new RateLimit(0, 0);
 
-    private static final double BURST_SECONDS = 2;
+    static final String REASON = "Too Many Requests";
+    static final double BURST_SECONDS = 2;
 
     /** Leaves each server a little more than its share, if the servers are equal. */
     static RateLimit draw(Dice dice, DrawnBackend backend, int rate) {

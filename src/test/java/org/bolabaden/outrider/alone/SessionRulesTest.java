@@ -72,7 +72,7 @@ class SessionRulesTest {
                 at,
                 at + 0.1,
                 new Traffic.PageRequest(1, Traffic.Page.USUAL),
-                new Response(Outcome.SERVED, 0),
-                new Response(Outcome.SERVED, ourServer));
+                new Response(Outcome.SERVED, 0, false),
+                new Response(Outcome.SERVED, ourServer, false));
     }
 }

@@ -93,7 +93,8 @@ final class WeightRules {
                                     >= MIN_RATE * TIME_TO_LOWER)
                     && !history.round.paused(from, to)
                     && history.commands(from, to).allMatch(command -> command.sets("state") || command.setsWeight())
-                    && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to);
+                    && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to)
+                    && !Allowed.SLOW_AT_THE_START.applies(history, server, to);
         });
     }
 
