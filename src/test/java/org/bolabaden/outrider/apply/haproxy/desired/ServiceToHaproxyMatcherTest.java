@@ -12,13 +12,17 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServiceToHaproxyMatcherTest {
@@ -218,6 +222,48 @@ class ServiceToHaproxyMatcherTest {
                 Plans.service("pool").ready("node", 80).registry(), ServiceToHaproxyMatcher::literal, actual(), before);
 
         assertThat(mapping.servers()).isEmpty();
+    }
+
+    @Test
+    void aBackendFollowsItsAddressToAnotherSlotOfAServerTemplate() {
+        server("web", "web1", "10.0.0.1", 80, "web.example.org");
+        server("web", "web2", "10.0.0.2", 80, "web.example.org");
+        Plans plans = Plans.service("web").ready("10.0.0.1", 80);
+        ServiceToHaproxyMapping before = bind(plans);
+
+        server("web", "web1", "10.0.0.2", 80, "web.example.org");
+        server("web", "web2", "10.0.0.1", 80, "web.example.org");
+
+        assertThat(ServiceToHaproxyMatcher.bind(plans.registry(), ServiceToHaproxyMatcher::literal, actual(), before)
+                        .servers())
+                .containsExactly(Map.entry(id("web", "10.0.0.1", 80), new ServerRef("web", "web2")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1, 80, true", "10.0.0.1, 0, true", "10.0.0.2, 80, false", "10.0.0.1, 81, false"})
+    void aFollowedServerIsBoundUntilHaproxyMovesIt(String address, int port, boolean bound) {
+        haproxy("be_app", "one", address, port);
+        Backend listed = TestBackends.peer("app", "10.0.0.1", 80);
+        Backend followed = new Backend(
+                listed.id(),
+                listed.node(),
+                listed.address(),
+                listed.local(),
+                listed.weight(),
+                listed.url(),
+                listed.backendTls(),
+                listed.check(),
+                listed.protocol(),
+                Optional.of(new FollowedServer("be_app", "one", false, false, FollowedServer.Checking.REGULARLY)));
+
+        ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
+                List.of(TestBackends.service(followed)),
+                ServiceToHaproxyMatcher::literal,
+                actual(),
+                ServiceToHaproxyMapping.NONE);
+
+        assertThat(mapping.backends()).containsExactly(Map.entry(new ServiceName("app"), "be_app"));
+        assertThat(mapping.servers().containsKey(followed.id())).isEqualTo(bound);
     }
 
     private ServiceToHaproxyMapping bind(Plans plans) {
