@@ -121,7 +121,9 @@ final class History {
 
     /** Whether Outrider may change nothing in this backend. */
     boolean isOnlyWatched() {
-        return round.scenario.mode() == Scenario.Mode.OBSERVE || backend.holdsState();
+        return round.scenario.mode() == Scenario.Mode.OBSERVE
+                || backend.holdsState()
+                || backend.servers().size() == 1;
     }
 
     /** Whether only one of the HAProxies may have heard the server's agent since the last change. */

@@ -7,6 +7,9 @@ record OperatorDraw(Story story, Theme theme, Dice dice) {
     /** Both HAProxies have asked an agent within this time. */
     static final double AGENT_PHASE = 4;
 
+    // HAProxy waits a second before each of its three retries.
+    private static final double LONGEST_RETRIES = 4;
+
     void draw() {
         DrawnBackend backend = story.backend();
         int last = backend.servers().size() - 1;
@@ -97,10 +100,20 @@ record OperatorDraw(Story story, Theme theme, Dice dice) {
         }
     }
 
+    /**
+     * HAProxy 2.6 frees a server that a request is about to retry, and may crash at any later time, with or without
+     * Outrider. So the operator lets the retries at a dead server end first.
+     */
     private void delete(int server, double at) {
+        boolean retried = story.episodes().stream()
+                .anyMatch(episode -> episode.server() == server
+                        && episode.behaviour() == Behaviour.DEAD
+                        && episode.from() < at + 1
+                        && episode.to() > at - LONGEST_RETRIES);
+        double deletedAt = retried ? at + LONGEST_RETRIES : at;
         add(Command.of(at, server, "disable server"));
-        add(Command.of(at, server, "shutdown sessions server"));
-        add(Command.of(at, server, "del server"));
+        add(Command.of(deletedAt, server, "shutdown sessions server"));
+        add(Command.of(deletedAt, server, "del server"));
     }
 
     private void useAgent(int server, double from, double to) {

@@ -15,12 +15,17 @@ record OwnChecks(History history) {
     /** Whether a HAProxy without Outrider can have had the server out at some moment of that time. */
     boolean mayBeOut(int server, double from, double to) {
         DrawnCheck check = history.backend.check();
-        return history.samples(from - check.phase(), to + check.phase())
+        return history.samples(sampledBefore(from - check.phase()), to + check.phase())
                         .anyMatch(sample -> !sample.alone().get(server).serves())
                 || history.commands(from - check.longestRise(), to).anyMatch(command -> command.server() == server)
                 || mayHaveFallen(server, from, to)
                 || mayBeStuck(server, from)
                 || mayBeStuck(server, to);
+    }
+
+    /** No sample is taken while the HAProxies reload in turn, so the last one before may have held until that time. */
+    private double sampledBefore(double at) {
+        return history.samples(0, at).mapToDouble(History.Sample::at).max().orElse(at);
     }
 
     /**
