@@ -70,11 +70,20 @@ public final class Peers implements PeerDrainSupplier {
      * Returns the peers that answer, and have not confirmed this node's hold yet. An earlier release is not waited for.
      */
     public List<NodeName> unawareOf(SiteHold hold) {
+        return whoseKnownHolds(known -> !known.contains(hold.id()));
+    }
+
+    /** Returns the peers that answer, and would still refuse a redeploy because of this node's hold with that id. */
+    public List<NodeName> lockedBy(String id) {
+        return whoseKnownHolds(known -> known.contains(id));
+    }
+
+    private List<NodeName> whoseKnownHolds(Predicate<Set<String>> test) {
         return byNode.values().stream()
                 .filter(Peer::up)
                 .filter(peer -> peer.lastReport()
                         .flatMap(report -> report.drains().knownHolds())
-                        .filter(heard -> !heard.contains(hold.id()))
+                        .filter(test)
                         .isPresent())
                 .map(Peer::node)
                 .toList();

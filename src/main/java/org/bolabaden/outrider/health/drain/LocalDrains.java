@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param drains the drains that were made there
  * @param revoked the other nodes' drains that were ended there
  * @param clock the clock that the drains' ends refer to
- * @param knownHolds in a report, the ids of the other nodes' holds that are known there; empty for a release without
+ * @param knownHolds in a report, the ids of the other nodes' holds that lock a service there; empty for a release without
  *     holds
  */
 public record LocalDrains(

@@ -65,6 +65,10 @@ public final class SiteHolds {
      */
     synchronized LocalDrains addedTo(LocalDrains drains) {
         return drains.withHolds(
-                own(), peerHolds.get().stream().map(SiteHold::id).collect(Collectors.toSet()));
+                own(),
+                peerHolds.get().stream()
+                        .filter(hold -> !hold.locked().isEmpty())
+                        .map(SiteHold::id)
+                        .collect(Collectors.toSet()));
     }
 }

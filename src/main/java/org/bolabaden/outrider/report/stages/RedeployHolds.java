@@ -258,7 +258,10 @@ public final class RedeployHolds {
         }
     }
 
-    /** Releases what still waits, and gives the lock back. */
+    /**
+     * Releases what still waits, and gives the lock back. It waits until the peers know that, since the next command of
+     * a rolling update runs on one of them.
+     */
     public void end(String id) throws RefusedException, InterruptedException {
         try {
             release(id);
@@ -272,6 +275,7 @@ public final class RedeployHolds {
                     own -> own.finished()
                             .endingAt(Instant.now().plus(own.held().isEmpty() ? Duration.ZERO : FOR_PEERS_CHECKS)));
             operator.awaitNewPlan();
+            await(() -> stages.peers().fleet().lockedBy(id).stream().findFirst().map(NodeName::toString));
         }
     }
 

@@ -233,12 +233,7 @@ class HeldRequestsIT {
     @Test
     @Tag("long")
     void ofTwoRedeploysThatBeginAtOnceOnTwoNodesOneRuns() throws IOException {
-        install(2);
-        FleetNode birch = fleet.node(2);
-        birch.serve(PORT, (_, _) -> HttpMessage.answer(200, Map.of(), ""));
-        birch.docker().run("shop", labels.toArray(String[]::new));
-        fleet.start();
-        fleet.nodes().forEach(node -> awaitShop(node, 2));
+        startWithACopyOnEachOfTwoNodes();
 
         List<CompletableFuture<Pki.Programs.Ended>> both = fleet.nodes().stream()
                 .map(node -> CompletableFuture.supplyAsync(
@@ -252,6 +247,28 @@ class HeldRequestsIT {
                         text -> assertThat(text)
                                 .contains("a redeploy of shop.example.org is running on")
                                 .doesNotContain("is drained"));
+    }
+
+    @Test
+    @Tag("long")
+    void aRedeployMayBeginAsSoonAsThatOfAnotherNodeHasReturned() throws IOException {
+        startWithACopyOnEachOfTwoNodes();
+
+        assertThat(Stream.of(1, 2, 1, 2))
+                .map(number -> fleet.node(number)
+                        .outrider()
+                        .run("redeploy", SHOP, "--", "true")
+                        .text())
+                .allMatch(text -> text.contains("answers, and is back"));
+    }
+
+    private void startWithACopyOnEachOfTwoNodes() throws IOException {
+        install(2);
+        FleetNode birch = fleet.node(2);
+        birch.serve(PORT, (_, _) -> HttpMessage.answer(200, Map.of(), ""));
+        birch.docker().run("shop", labels.toArray(String[]::new));
+        fleet.start();
+        fleet.nodes().forEach(node -> awaitShop(node, 2));
     }
 
     @Test

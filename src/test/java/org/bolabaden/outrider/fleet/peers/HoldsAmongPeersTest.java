@@ -97,6 +97,21 @@ class HoldsAmongPeersTest {
     }
 
     @Test
+    void aPeerIsLockedUntilItHasHeardThatTheRedeployHasFinished() {
+        one.drains.holds().add(one.hold("a", SHOP));
+        two.hear(one);
+        one.drains.holds().change("a", SiteHold::finished);
+        one.hear(two);
+        assertThat(one.peers.lockedBy("a")).containsExactly(two.name);
+
+        two.hear(one);
+        one.hear(two);
+
+        assertThat(one.peers.lockedBy("a")).isEmpty();
+        assertThat(two.drains.holds().add(two.hold("b", SHOP))).isEmpty();
+    }
+
+    @Test
     void aHoldEndsWithItsLeaseOrItsOutrider() {
         one.drains.holds().add(one.hold("a", SHOP));
         two.hear(one);
