@@ -34,6 +34,8 @@ public final class Namespaces implements AutoCloseable {
         require("-n", name("lan"), "link", "add", "switch", "type", "bridge");
         require("-n", name("lan"), "addr", "add", GATEWAY + "/24", "dev", "switch");
         require("-n", name("lan"), "link", "set", "switch", "up");
+        // A new namespace copies this setting from the machine, where Docker or Podman may have switched it on.
+        require(on("lan", List.of("sysctl", "-qw", "net.ipv4.ip_forward=0")));
     }
 
     private String name(String host) {
