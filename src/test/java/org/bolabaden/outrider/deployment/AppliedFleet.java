@@ -57,6 +57,7 @@ final class AppliedFleet implements AutoCloseable {
     private final InstallerHosts hosts;
     private final CommandsOfHosts commands;
     private final List<Host> nodes;
+    private final Object cutting = new Object();
     private volatile Runnable cut = () -> {};
     private volatile boolean wasCut;
 
@@ -157,16 +158,21 @@ final class AppliedFleet implements AutoCloseable {
     Optional<Debian.Ended> applyUntil(int node, List<Integer> missed, Cut how, int victim, String moment) {
         wasCut = false;
         cut = () -> {
-            wasCut = true;
-            if (how == Cut.POWER) {
-                killPrograms(victim);
-            } else {
-                node(node).tries("kill -" + how + " -- -$(</run/docker/typed)");
+            synchronized (cutting) {
+                wasCut = true;
+                if (how == Cut.POWER) {
+                    killPrograms(victim);
+                } else {
+                    node(node).tries("kill -" + how + " -- -$(</run/docker/typed)");
+                }
             }
         };
         node(victim).sh("rm -f /run/docker/restarted; echo " + moment + " >/run/docker/steps");
         Debian.Ended ended = apply(node, missed);
-        node(victim).sh("rm -f /run/docker/steps");
+        // The command may have ended while the victim's programs are still being killed.
+        synchronized (cutting) {
+            node(victim).sh("rm -f /run/docker/steps");
+        }
         if (wasCut && how == Cut.POWER) {
             node(victim).sh("flock /etc/bolabaden rm -f /run/docker/pid; docker boot");
         }
