@@ -132,6 +132,13 @@ final class AppliedFleet implements AutoCloseable {
                 == 0;
     }
 
+    /** Returns how the settings of the node's running Traefik differ from its file, and the end of its log. */
+    String describeTraefik(int node) {
+        return node(node)
+                .tries("diff /run/docker/started.yml /etc/traefik/traefik.yml || true; tail /run/docker/traefik.log")
+                .said();
+    }
+
     /** Types the command on that node, while ssh does not reach those. */
     Debian.Ended apply(int node, List<Integer> missed, String... options) {
         missed.forEach(other -> node(other).sh("iptables -A INPUT -p tcp --dport 22 -j REJECT"));

@@ -133,8 +133,10 @@ final class DrawnApplies {
 
     private void check() {
         for (int node : NODES) {
-            if (!fleet.serves(node) || fleet.read(node, STATIC).orElseThrow().contains("elsewhere")) {
-                throw new AssertionError("%s: node%d keeps a bad edit%n%s".formatted(name, node, said));
+            boolean inFile = fleet.read(node, STATIC).orElseThrow().contains("elsewhere");
+            if (inFile || !fleet.serves(node)) {
+                throw new AssertionError("%s: node%d keeps a bad edit in its %s%n%s%s"
+                        .formatted(name, node, inFile ? "file" : "Traefik", said, fleet.describeTraefik(node)));
             }
         }
         edits.difference().ifPresent(difference -> {
