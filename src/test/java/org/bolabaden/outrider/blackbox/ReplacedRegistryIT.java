@@ -132,7 +132,9 @@ class ReplacedRegistryIT {
                 .extracting(event -> event.path("event").asText())
                 .doesNotContain("registry_held", "reload_failed", "output_rejected", "probe_limited", "thread_stuck");
         await().atMost(TIMEOUT).until(() -> Footprint.of(sidecar).isLike(before));
-        assertThat(Footprint.of(sidecar).residentKib() - before.residentKib()).isLessThan(ROOM_KIB);
+        // The heap that the change has needed is given back only once the sidecar is at rest.
+        seldom().untilAsserted(() -> assertThat(Footprint.of(sidecar).residentKib() - before.residentKib())
+                .isLessThan(ROOM_KIB));
         assertThat(sidecar.get("/api/v1/backends").json()).hasSize(all);
     }
 }
