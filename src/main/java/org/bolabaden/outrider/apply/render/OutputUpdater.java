@@ -263,12 +263,16 @@ public final class OutputUpdater implements AutoCloseable {
                     ? reloadPolicy.adapt(decision, whole, mode != Mode.NORMAL)
                     : Optional.of(decision);
         } catch (TemplateException error) {
+            OutputUpdateResult rejected =
+                    OutputUpdateResult.rejected(template, error.getMessage() + "; " + output + " stays as it is");
             if (error.runaway()) {
                 retries.failed(output, rendering(template, model), clock.instant());
+                finish(rejected);
+            } else {
+                finishWithoutBackoff(rejected);
             }
-            finish(OutputUpdateResult.rejected(template, error.getMessage() + "; " + output + " stays as it is"));
         } catch (IOException unreadable) {
-            finish(OutputUpdateResult.notWritten(
+            finishWithoutBackoff(OutputUpdateResult.notWritten(
                     template, output + ": the existing file cannot be read: " + ErrorText.reason(unreadable)));
         }
         return Optional.empty();
@@ -307,7 +311,16 @@ public final class OutputUpdater implements AutoCloseable {
 
     private void hold(FileOverwriteDecision.Held held) {
         writer.hold(held);
-        finish(OutputUpdateResult.held(held));
+        finishWithoutBackoff(OutputUpdateResult.held(held));
+    }
+
+    /**
+     * Reports a fault that each round checks again. The backoff of an earlier failure ends, because the status would
+     * otherwise keep this fault until that retry, also after it is fixed.
+     */
+    private void finishWithoutBackoff(OutputUpdateResult fault) {
+        retries.passed(fault.template().output());
+        finish(fault);
     }
 
     /**

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputsReloadTest {
@@ -160,6 +161,39 @@ class OutputsReloadTest {
         node.templates.set(0, new Template(template.input(), template.output(), List.of(), List.of()));
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
         assertThat(node.causes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"template, REJECTED", "output, HELD"})
+    void aFaultEndsWithItsFixAlsoWhileTraefiksFailedCommandWaitsForItsRetry(String edited, State fault)
+            throws IOException {
+        Template template = node.template(
+                "traefik/a.yaml", OutputsFixture.SOURCE, List.of(), List.of("systemctl", "reload", "traefik"));
+        node.outcome = new Outcome.Failed("Job type reload is not applicable");
+        node.apply();
+        Path file = edited.equals("template") ? Path.of(template.input()) : template.output();
+        String whole = Files.readString(file);
+        Files.writeString(file, whole + "{#iif}");
+        assertThat(node.apply().state()).isEqualTo(fault);
+        node.told();
+
+        Files.writeString(file, whole);
+
+        assertThat(node.apply().state()).isEqualTo(State.LIVE);
+        assertThat(node.told()).containsExactly("output_recovered");
+    }
+
+    @Test
+    void aFixedTemplateGivesWayToTheReloadThatStillFails() throws IOException {
+        Path source = Path.of(node.template("a.cfg", OutputsFixture.SOURCE).input());
+        node.outcome = new Outcome.Failed("cannot bind socket");
+        node.apply();
+        Files.writeString(source, "{#iif}");
+        assertThat(node.apply().state()).isEqualTo(State.REJECTED);
+
+        Files.writeString(source, OutputsFixture.SOURCE);
+
+        assertThat(node.apply().reason().orElseThrow()).contains("cannot bind socket");
     }
 
     @Test
