@@ -6,29 +6,40 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.distribution.GitRepository;
+import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the registry reaches a node: pulled, or written by others. */
 @Execution(ExecutionMode.CONCURRENT)
 class DistributionIT {
+    private static final String UNCHANGED = "outrider_distribution_fetches_total{result=\"unchanged\",}";
+
     @TempDir
     Path root;
 
@@ -103,7 +114,6 @@ class DistributionIT {
 
     @Test
     void aCommitIsLiveAfterTheFirstLookThatBeginsAfterItsPush() throws Exception {
-        String unchanged = "outrider_distribution_fetches_total{result=\"unchanged\",}";
         String updated = "outrider_distribution_fetches_total{result=\"updated\",}";
         push(7200);
         pulling("2s").start();
@@ -112,11 +122,11 @@ class DistributionIT {
             // Not in step with the looks.
             Thread.sleep(411L * (port - 7200));
             push(port);
-            double before = metric(unchanged);
+            double before = metric(UNCHANGED);
             double[] missed = {0};
             int pushed = port;
             await().atMost(Sidecar.TIMEOUT).until(() -> {
-                double fetches = metric(unchanged);
+                double fetches = metric(UNCHANGED);
                 boolean live = serves(pushed);
                 missed[0] = live ? missed[0] : fetches - before;
                 return live;
@@ -127,7 +137,7 @@ class DistributionIT {
                     .isLessThanOrEqualTo(1);
         }
 
-        await().atMost(Sidecar.TIMEOUT).until(() -> metric(updated) >= 6 && metric(unchanged) > 0);
+        await().atMost(Sidecar.TIMEOUT).until(() -> metric(updated) >= 6 && metric(UNCHANGED) > 0);
     }
 
     @Test
@@ -142,17 +152,66 @@ class DistributionIT {
         assertThat(response.path("registry").path("commit").asText()).isEqualTo(commit);
         assertThat(response.path("registry").path("branch").asText()).isEqualTo("main");
         assertThat(serves(7201)).isTrue();
+    }
 
-        double before = metric("outrider_distribution_fetches_total{result=\"unchanged\",}");
-        int calls = 40;
-        try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<JsonNode>> burst = Collections.nCopies(calls, this::reload);
-            callers.invokeAll(burst);
+    @Test
+    void webhooksThatComeDuringAFetchShareTheNextOne() throws Exception {
+        startBesideASlowRepository(Duration.ofSeconds(1));
+        double before = metric(UNCHANGED);
+        List<Callable<JsonNode>> burst = Collections.nCopies(8, this::reload);
+
+        try (ExecutorService callers = Executors.newFixedThreadPool(burst.size())) {
+            for (Future<JsonNode> response : callers.invokeAll(burst)) {
+                assertThat(response.get().path("status").asText()).isEqualTo("ok");
+            }
         }
-        assertThat(metric("outrider_distribution_fetches_total{result=\"unchanged\",}") - before)
-                // A local repository answers within milliseconds: only who comes meanwhile is merged.
-                .as("a burst is merged")
-                .isLessThan(calls);
+
+        assertThat(metric(UNCHANGED) - before).as("fetches").isPositive().isLessThan(burst.size());
+    }
+
+    /** The test writes to a socket, because the JDK's client silently repeats a request whose connection is closed. */
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(
+            strings = {
+                "\r\n",
+                "Content-Length: 0\r\n\r\n",
+                "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}",
+                "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"
+            })
+    void aWebhookGetsItsResponseAfterASlowFetchWhateverItsBody(String endOfRequest) throws Exception {
+        startBesideASlowRepository(Duration.ofSeconds(13));
+        String request = "POST /api/v1/reload HTTP/1.1\r\nHost: 127.0.0.1:%d\r\nConnection: close\r\n%s"
+                .formatted(sidecar.port(), endOfRequest);
+
+        try (Socket socket = new Socket("127.0.0.1", sidecar.port())) {
+            socket.setSoTimeout((int) Sidecar.TIMEOUT.toMillis());
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(DescribedResponses.checked(
+                            request, socket.getInputStream().readAllBytes()))
+                    .startsWith("HTTP/1.1 200 ");
+        }
+    }
+
+    /** Starts the sidecar with a git whose fetches take that long once those of the start are over. */
+    private void startBesideASlowRepository(Duration fetch) throws IOException {
+        Path programs = Files.createDirectories(root.resolve("bin"));
+        Path seconds = Files.writeString(root.resolve("seconds"), "0");
+        Path git = Files.writeString(programs.resolve("git"), """
+                #!/bin/sh
+                case "$*" in *ls-remote*) sleep "$(cat '%s')" ;; esac
+                exec '%s' "$@"
+                """.formatted(seconds, Programs.need("git", "git")));
+        Files.setPosixFilePermissions(git, PosixFilePermissions.fromString("rwx------"));
+        push(7200);
+        sidecar.write(
+                        "distribution.yaml",
+                        "method: git\nrepo: %s\ninterval: 1h\ntimeout: 30s\n".formatted(repository.url()))
+                .environment("PATH", programs + ":" + Programs.path())
+                .start();
+        await().atMost(Sidecar.TIMEOUT).until(() -> metric(UNCHANGED) > 0);
+        Files.writeString(seconds, Long.toString(fetch.toSeconds()));
     }
 
     @Test

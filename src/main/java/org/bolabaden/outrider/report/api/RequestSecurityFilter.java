@@ -88,6 +88,7 @@ class RequestSecurityFilter {
             RequestBuffering.await(
                     context,
                     () -> {
+                        connections.received(request);
                         if (isHealth(request)) {
                             context.next();
                         } else {

@@ -65,7 +65,7 @@ public class ConnectionTimeouts {
     private long timer = -1;
     private boolean pollsSoon;
 
-    private record State(@Nullable HttpServerRequest first, boolean came, long sinceNanos) {}
+    private record State(@Nullable HttpServerRequest first, boolean awaitsBody, boolean came, long sinceNanos) {}
 
     /** The bytes of a connection that its client has not read yet. */
     private record Unsent(HttpConnection connection, long bytes, long sinceNanos) {}
@@ -75,15 +75,25 @@ public class ConnectionTimeouts {
         private final Deque<HttpServerRequest> open = new ArrayDeque<>();
         private long sinceNanos = System.nanoTime();
         private boolean came;
+        // Vert.x's isEnded() cannot replace this: it stays false at a route that reads no body.
+        private @Nullable HttpServerRequest incomplete;
 
         synchronized void begin(HttpServerRequest request) {
             open.add(request);
+            incomplete = request;
             came = true;
             sinceNanos = System.nanoTime();
         }
 
+        synchronized void received(HttpServerRequest request) {
+            if (request.equals(incomplete)) {
+                incomplete = null;
+            }
+        }
+
         synchronized void end(HttpServerRequest request) {
             open.remove(request);
+            received(request);
             sinceNanos = System.nanoTime();
         }
 
@@ -94,16 +104,9 @@ public class ConnectionTimeouts {
             HttpServerRequest first = now.first();
             Duration timeout = first == null
                     ? unsent ? RESPONSE_TIMEOUT : now.came() ? NEXT_REQUEST_TIMEOUT : FIRST_REQUEST_TIMEOUT
-                    : awaitsBody(first) ? BODY_TIMEOUT : RESPONSE_TIMEOUT;
+                    : now.awaitsBody() ? BODY_TIMEOUT : RESPONSE_TIMEOUT;
             return !(first != null && GetRequestConcurrencyLimit.isStream(first.response()))
                     && nowNanos - now.sinceNanos() > timeout.toNanos();
-        }
-
-        /** A request without a body never counts as ended at a route that reads none. */
-        private static boolean awaitsBody(HttpServerRequest request) {
-            return !request.isEnded()
-                    && !("0".equals(request.getHeader("Content-Length"))
-                            && request.getHeader("Transfer-Encoding") == null);
         }
 
         boolean servesReader() {
@@ -112,7 +115,8 @@ public class ConnectionTimeouts {
         }
 
         private synchronized State state() {
-            return new State(open.peek(), came, sinceNanos);
+            HttpServerRequest first = open.peek();
+            return new State(first, first != null && first.equals(incomplete), came, sinceNanos);
         }
     }
 
@@ -172,6 +176,14 @@ public class ConnectionTimeouts {
         }
         if (!isOfPeer(request)) {
             pollSoon();
+        }
+    }
+
+    /** Records that a request has arrived whole, so that its response may take {@link #RESPONSE_TIMEOUT}. */
+    public void received(HttpServerRequest request) {
+        TrackedConnection tracked = connections.get(request.connection());
+        if (tracked != null) {
+            tracked.received(request);
         }
     }
 
