@@ -31,38 +31,50 @@ record HealthCheckInterception(
     // A Traefik sees its own node's checks come from one of these, unless they come from the node's address.
     private static final List<String> LOOPBACK_AND_DOCKER = List.of("127.0.0.1", "::1", "172.16.0.0/12");
 
-    /** A router that leaves the route no request does not count: the check then fares as all clients do. */
+    /** Routers that leave the route no request over any scheme do not count: the check then fares as all clients do. */
     boolean isPossibleAt(String path) {
         HealthCheckRuleMatcher matcher = new HealthCheckRuleMatcher(probeHost, path, this::mayHaveNode);
-        return Stream.concat(namingRules(), wildcardRules(matcher))
+        return rivals(route.mainScheme(), matcher)
+                .anyMatch(rival -> leavesRequests(rival) || isReachedByAnotherScheme(matcher));
+    }
+
+    private boolean isReachedByAnotherScheme(HealthCheckRuleMatcher matcher) {
+        return route.variants().keySet().stream()
+                .filter(scheme -> scheme != route.mainScheme())
+                .anyMatch(scheme -> rivals(scheme, matcher).allMatch(this::leavesRequests));
+    }
+
+    /** Returns the rules of the other routers that may take the check's request over that scheme. */
+    private Stream<Rule> rivals(EntryPointScheme scheme, HealthCheckRuleMatcher matcher) {
+        return Stream.concat(namingRules(scheme), wildcardRules(scheme, matcher))
                 .filter(rule -> !rule.isEmpty() && !rule.equals(route.rule()))
                 .map(Rule::asWritten)
-                .anyMatch(rival -> matcher.match(rival) != Rule.Match.NO && leavesRequests(rival));
+                .filter(rival -> matcher.match(rival) != Rule.Match.NO);
     }
 
     /** Returns the rules of all nodes' routers for the host that may outrank the route, and lead elsewhere. */
-    private Stream<String> namingRules() {
+    private Stream<String> namingRules(EntryPointScheme scheme) {
         Set<String> harmless = host.routesOf(owner).stream()
-                .filter(this::leadsToTheSameContainer)
+                .filter(other -> leadsToTheSameContainer(other, scheme))
                 .map(NodeRoute::rule)
                 .collect(Collectors.toSet());
         Stream<String> shared = host.allRoutes()
                 .filter(other -> other.gone().isEmpty() && !harmless.contains(other.rule()))
-                .filter(other -> other.variant(scheme())
-                        .filter(router -> mayOutrank(router.priority()))
+                .filter(other -> other.variant(scheme)
+                        .filter(router -> mayOutrank(router.priority(), scheme))
                         .isPresent())
                 .map(NodeRoute::rule);
         Stream<String> localOnly = host.allLocalOnly()
-                .filter(router -> router.schemes().contains(scheme()) && mayOutrank(router.priority()))
+                .filter(router -> router.schemes().contains(scheme) && mayOutrank(router.priority(), scheme))
                 .map(UnsharedRouter::rule);
         return Stream.concat(shared, localOnly);
     }
 
     /** A router that depends on the client's address refuses the check of another route. */
-    private boolean leadsToTheSameContainer(NodeRoute other) {
+    private boolean leadsToTheSameContainer(NodeRoute other, EntryPointScheme scheme) {
         return other.gone().isEmpty()
                 && other.service().equals(route.service())
-                && other.variant(scheme())
+                && other.variant(scheme)
                         .filter(router -> !router.requirements().clientIp().matter())
                         .isPresent();
     }
@@ -71,10 +83,10 @@ record HealthCheckInterception(
      * Returns the same of the routers that do not name the host: the owner's, and those of a node that shares a pattern
      * for it.
      */
-    private Stream<String> wildcardRules(HealthCheckRuleMatcher matcher) {
+    private Stream<String> wildcardRules(EntryPointScheme scheme, HealthCheckRuleMatcher matcher) {
         return hops.routesByNode().entrySet().stream()
                 .flatMap(node -> node.getValue().wildcards().stream()
-                        .filter(router -> router.scheme() == scheme() && mayOutrank(router.priority()))
+                        .filter(router -> router.scheme() == scheme && mayOutrank(router.priority(), scheme))
                         .filter(router -> router.rule()
                                 .filter(rule -> matcher.match(rule) != Rule.Match.NO)
                                 .isPresent())
@@ -100,11 +112,7 @@ record HealthCheckInterception(
         return AddressRange.parse(range).map(parsed -> parsed.overlaps(senders)).orElse(true);
     }
 
-    private boolean mayOutrank(int priority) {
-        return priority >= route.variant(scheme()).orElseThrow().priority();
-    }
-
-    private EntryPointScheme scheme() {
-        return route.mainScheme();
+    private boolean mayOutrank(int priority, EntryPointScheme scheme) {
+        return priority >= route.variant(scheme).orElseThrow().priority();
     }
 }

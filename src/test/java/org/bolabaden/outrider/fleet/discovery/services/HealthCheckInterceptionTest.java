@@ -15,6 +15,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
@@ -102,6 +103,15 @@ class HealthCheckInterceptionTest {
     }
 
     @Test
+    void aRouterThatTakesAllHttpsCountsIfPlainHttpStillReachesTheContainer() throws Exception {
+        NodeRoute api = overBothSchemes(label("pages", API, 10));
+        NodeRoute other = label("other", WHOLE, 20);
+
+        assertThat(requestedPath("", node2(api), node3(other))).isEmpty();
+        assertThat(requestedPath("", node2(api), node3(overBothSchemes(other)))).isPresent();
+    }
+
+    @Test
     void aRouterToTheSameContainerMayTakeTheRequestUnlessItJudgesAddresses() throws Exception {
         NodeRoute front = label("pages", WHOLE + " && Path(`/`)", 20);
 
@@ -120,6 +130,11 @@ class HealthCheckInterceptionTest {
                 .contains("/");
         assertThat(requestedPath(services, node2(PAGES), node3(label("lan", FROM_NODES, 20))))
                 .isEmpty();
+    }
+
+    private static NodeRoute overBothSchemes(NodeRoute route) {
+        return route.with(
+                EntryPointScheme.HTTP, route.variant(EntryPointScheme.HTTPS).orElseThrow());
     }
 
     /** Returns the path that node1 requests of the first route of node2; empty if it only connects. */
