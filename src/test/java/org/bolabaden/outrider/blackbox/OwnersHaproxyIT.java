@@ -115,6 +115,49 @@ class OwnersHaproxyIT {
     }
 
     @Test
+    void aNameMovesWithItsDrainToAnotherSlotWhenItsAddressLeavesDns() throws Exception {
+        try (FollowedFarm farm = new FollowedFarm(directory, HaproxyVersion.V3_2)) {
+            String backend = "apps.example.org:" + farm.web.getFirst().port();
+            awaitThreeServingSlots(farm);
+            String record = "apps.example.org A "
+                    + farm.haproxy
+                            .server("slots", "app1")
+                            .address()
+                            .orElseThrow()
+                            .getHostAddress();
+            Sidecar sidecar = farm.sidecar("written");
+            Files.createDirectory(sidecar.directory());
+            sidecar.watcher("haproxy: {socket: %s}%n".formatted(farm.haproxy.socket()))
+                    .services("""
+        nodes: {apps.example.org: {address: localhost}}
+        http:
+          slots: {backends: ["%s"]}
+        """.formatted(backend))
+                    .start();
+            awaitStatuses(sidecar, "slots", "up");
+            assertThat(type(sidecar, "drain", "slots/" + backend, "--force").exit())
+                    .isZero();
+            FollowedFarm.soon(() ->
+                    assertThat(farm.haproxy.server("slots", "app1").draining()).isTrue());
+
+            farm.names.delete(record);
+            FollowedFarm.soon(() ->
+                    assertThat(farm.haproxy.server("slots", "app2").draining()).isTrue());
+            assertThat(type(sidecar, "undrain", "slots/" + backend).exit()).isZero();
+            awaitVerdict(sidecar, "All checks pass");
+
+            farm.names.add(record);
+            awaitThreeServingSlots(farm);
+        }
+    }
+
+    private static void awaitThreeServingSlots(FollowedFarm farm) {
+        FollowedFarm.soon(() -> assertThat(farm.haproxy.read().servers().values())
+                .filteredOn(server -> server.ref().backend().equals("slots") && server.serving())
+                .hasSize(3));
+    }
+
+    @Test
     void theMastersSocketGetsOneLine() throws Exception {
         try (FollowedFarm farm = new FollowedFarm(directory, HaproxyVersion.V3_4)) {
             Sidecar sidecar = farm.sidecar("master").start("--haproxy", farm.haproxy.masterSocket());

@@ -86,10 +86,10 @@ public final class DesiredStateCalculator {
 
     /** Returns what the mapping takes from HAProxy's servers: their names, and where they connect to. */
     private static List<Object> targets(ActualState state) {
-        List<Object> targets = new ArrayList<>(4 * state.servers().size());
+        List<Object> targets = new ArrayList<>(5 * state.servers().size());
         state.servers()
-                .forEach((ref, server) ->
-                        Collections.addAll(targets, ref, server.address(), server.port(), server.fqdn()));
+                .forEach((ref, server) -> Collections.addAll(
+                        targets, ref, server.address(), server.port(), server.fqdn(), server.unresolved()));
         return targets;
     }
 

@@ -33,7 +33,8 @@ import org.bolabaden.outrider.support.names.HostName;
  * else the only one whose servers all belong to this service alone; else the only one that has all of the
  * service's backends, beside servers of no service. A registry backend takes the server with exactly
  * its name; else the server that it had before (its address may have moved); else the server with its address; else the
- * server named after its host. A weaker rule never takes what a stronger rule has matched.
+ * server named after its host. A weaker rule never takes what a stronger rule has matched. A backend has an empty slot
+ * of a {@code server-template} only while no filled one has its name or address.
  *
  * <p>When the servers of two backends fit a service, neither is taken. The mapping cannot be configured, since that
  * would be one more thing to keep up to date.
@@ -214,10 +215,10 @@ public final class ServiceToHaproxyMatcher {
     private void bindServers(String name, List<Backend> desired) {
         bindServers(
                 desired, backend -> Stream.of(new ServerRef(name, backend.id().serverName())));
-        bindServers(
-                desired,
+        Function<Backend, Stream<ServerRef>> kept =
                 backend -> Stream.ofNullable(previous.servers().get(backend.id()))
-                        .filter(before -> before.backend().equals(name) && !hasLeftSlot(backend, before)));
+                        .filter(before -> before.backend().equals(name) && !hasLeftSlot(backend, before));
+        bindServers(desired, backend -> kept.apply(backend).filter(ref -> !isEmptySlot(ref)));
         if (desired.stream().allMatch(backend -> servers.containsKey(backend.id()))) {
             // Nearly always all servers are matched by now, which saves indexing a pool of thousands.
             return;
@@ -230,15 +231,21 @@ public final class ServiceToHaproxyMatcher {
         }
         Map<String, Integer> labels = new HashMap<>();
         desired.forEach(backend -> labels.merge(firstLabel(backend), 1, Integer::sum));
-        List<Function<Backend, Stream<?>>> rules = List.of(
-                backend -> Stream.concat(
+        Function<Object, Stream<ServerRef>> indexed = key -> index.getOrDefault(key, List.of()).stream();
+        Function<Backend, Stream<ServerRef>> byTarget = backend -> Stream.concat(
                         Stream.of(host(backend), lower(backend.address().host()))
                                 .map(host -> new Target(host, backend.address().port())),
-                        target(backend)),
-                backend -> Stream.of(host(backend)),
-                backend -> Stream.of(firstLabel(backend)).filter(label -> labels.getOrDefault(label, 0) == 1));
-        rules.forEach(rule -> bindServers(
-                desired, backend -> rule.apply(backend).flatMap(key -> index.getOrDefault(key, List.of()).stream())));
+                        target(backend))
+                .flatMap(indexed);
+        bindServers(desired, backend -> byTarget.apply(backend).filter(ref -> !isEmptySlot(ref)));
+        bindServers(desired, kept);
+        bindServers(desired, byTarget);
+        bindServers(desired, backend -> indexed.apply(host(backend)));
+        bindServers(
+                desired,
+                backend -> Stream.of(firstLabel(backend))
+                        .filter(label -> labels.getOrDefault(label, 0) == 1)
+                        .flatMap(indexed));
     }
 
     private void bindServers(List<Backend> desired, Function<Backend, Stream<ServerRef>> rule) {
@@ -263,6 +270,12 @@ public final class ServiceToHaproxyMatcher {
                 .filter(now -> now.fqdn().isPresent() && now.address().isPresent())
                 .filter(now -> literal(backend).isPresent() && !literal(backend).equals(now.address()))
                 .filter(now -> now.sharesName(present.getOrDefault(ref.backend(), List.of())))
+                .isPresent();
+    }
+
+    private boolean isEmptySlot(ServerRef ref) {
+        return actual.server(ref)
+                .filter(now -> now.isEmptySlot(present.getOrDefault(ref.backend(), List.of())))
                 .isPresent();
     }
 

@@ -163,6 +163,11 @@ public record ServerState(
                         .anyMatch(other -> other.fqdn.equals(fqdn) && other.port == port && !other.ref.equals(ref));
     }
 
+    /** Returns true for a slot of a {@code server-template} in that backend for which HAProxy has no address. */
+    public boolean isEmptySlot(List<ServerState> backend) {
+        return unresolved() && sharesName(backend);
+    }
+
     public boolean agentConfigured() {
         return (agentBits & 2) != 0;
     }

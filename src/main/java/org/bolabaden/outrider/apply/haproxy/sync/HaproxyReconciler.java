@@ -349,7 +349,7 @@ final class HaproxyReconciler {
         List<RuntimeApiCommand> difference = ServerDiff.difference(desired, state, constraints);
         List<RuntimeApiCommand> todo =
                 new ArrayList<>(additions.completed(difference, plan, mapping(), state, delivered));
-        NoLongerManagedServerRestorer.find(tracker.handWritten(), plan, desired, mapping())
+        NoLongerManagedServerRestorer.find(tracker.handWritten(), plan, desired, mapping(), state)
                 .forEach((ref, change) -> state.server(ref)
                         .ifPresent(server -> todo.addAll(NoLongerManagedServerRestorer.undo(change, server))));
         todo.removeIf(holds::isFutile);

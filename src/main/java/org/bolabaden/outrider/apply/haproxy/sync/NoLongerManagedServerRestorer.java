@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.jspecify.annotations.Nullable;
 
 /** Undoes Outrider's changes to hand-written servers whose backends have left the registry. Pure. */
 final class NoLongerManagedServerRestorer {
@@ -28,7 +30,8 @@ final class NoLongerManagedServerRestorer {
             Map<ServerRef, OutriderServerOverride> changes,
             Plan plan,
             DesiredState desired,
-            ServiceToHaproxyMapping mapping) {
+            ServiceToHaproxyMapping mapping,
+            ActualState actual) {
         if (changes.isEmpty()) {
             return changes;
         }
@@ -36,7 +39,9 @@ final class NoLongerManagedServerRestorer {
         for (DesiredState.Pool pool : desired.pools()) {
             pool.servers().forEach(server -> left.remove(server.ref()));
             pool.surplus().forEach(left::remove);
-            pool.unlisted().keySet().forEach(left::remove);
+            pool.unlisted()
+                    .keySet()
+                    .forEach(ref -> left.computeIfPresent(ref, (_, change) -> ofUnlisted(ref, change, actual)));
         }
         if (!left.isEmpty()) {
             Set<String> unmatched = plan.services().values().stream()
@@ -48,6 +53,19 @@ final class NoLongerManagedServerRestorer {
             left.values().removeIf(change -> unmatched.contains(change.owner()));
         }
         return left;
+    }
+
+    /**
+     * Returns what is to be undone at an unlisted server of a managed pool, which sets its weight. An empty slot loses
+     * its drain, or the next address that HAProxy puts there would get no clients.
+     */
+    private static @Nullable OutriderServerOverride ofUnlisted(
+            ServerRef ref, OutriderServerOverride change, ActualState actual) {
+        return actual.server(ref)
+                .filter(now -> change.admin() == Admin.DRAIN
+                        && now.isEmptySlot(actual.byBackend().getOrDefault(ref.backend(), List.of())))
+                .map(_ -> change.withWeight(Optional.empty()))
+                .orElse(null);
     }
 
     /** Returns the commands that make the server what haproxy.cfg and the operator have made it. */

@@ -144,9 +144,17 @@ public final class NamedServer implements AutoCloseable {
 
     /** Adds records to example.org, each written as {@code NAME TYPE VALUE}. */
     public void add(String... records) throws IOException {
+        update("add", records);
+    }
+
+    /** Deletes records, which are written as for {@link #add}. */
+    public void delete(String... records) throws IOException {
+        update("delete", records);
+    }
+
+    private void update(String action, String... records) throws IOException {
         StringBuilder script = new StringBuilder("server 127.0.0.1 " + port + "\nzone example.org\nttl 1\n");
-        Stream.of(records)
-                .forEach(record -> script.append("update add ").append(record).append('\n'));
+        Stream.of(records).forEach(record -> script.append("update %s %s\n".formatted(action, record)));
         run(
                 "nsupdate",
                 "-v",

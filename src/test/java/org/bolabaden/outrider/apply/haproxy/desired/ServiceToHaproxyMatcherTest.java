@@ -234,9 +234,49 @@ class ServiceToHaproxyMatcherTest {
         server("web", "web1", "10.0.0.2", 80, "web.example.org");
         server("web", "web2", "10.0.0.1", 80, "web.example.org");
 
-        assertThat(ServiceToHaproxyMatcher.bind(plans.registry(), ServiceToHaproxyMatcher::literal, actual(), before)
-                        .servers())
+        assertThat(bindAfter(before, plans).servers())
                 .containsExactly(Map.entry(id("web", "10.0.0.1", 80), new ServerRef("web", "web2")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"web.example.org", "10.0.0.1"})
+    void aBackendLeavesAnEmptiedSlotForOneThatHasItsNameOrAddress(String host) {
+        server("web", "web1", "10.0.0.1", 80, "web.example.org");
+        emptySlot("web2");
+        emptySlot("web3");
+        Plans plans = Plans.service("web").ready(host, 80);
+        ServiceToHaproxyMapping before = bind(plans);
+
+        emptySlot("web1");
+        server("web", "web3", "10.0.0.1", 80, "web.example.org");
+
+        assertThat(bindAfter(before, plans).servers())
+                .containsExactly(Map.entry(id("web", host, 80), new ServerRef("web", "web3")));
+    }
+
+    @Test
+    void aBackendKeepsItsEmptiedSlotWhileNoOtherHasItsAddress() {
+        server("web", "web1", "10.0.0.2", 80, "web.example.org");
+        server("web", "web2", "10.0.0.1", 80, "web.example.org");
+        Plans plans = Plans.service("web").ready("10.0.0.1", 80);
+        ServiceToHaproxyMapping before = bind(plans);
+
+        emptySlot("web2");
+
+        assertThat(bindAfter(before, plans).servers())
+                .containsExactly(Map.entry(id("web", "10.0.0.1", 80), new ServerRef("web", "web2")));
+    }
+
+    @Test
+    void aNameTakesAnEmptySlotOnlyWhileNoneIsFilled() {
+        emptySlot("web1");
+        emptySlot("web2");
+        Plans plans = Plans.service("web").ready("web.example.org", 80);
+        assertThat(bind(plans).servers().values()).containsExactly(new ServerRef("web", "web1"));
+
+        server("web", "web2", "10.0.0.1", 80, "web.example.org");
+
+        assertThat(bind(plans).servers().values()).containsExactly(new ServerRef("web", "web2"));
     }
 
     @ParameterizedTest
@@ -267,8 +307,18 @@ class ServiceToHaproxyMatcherTest {
     }
 
     private ServiceToHaproxyMapping bind(Plans plans) {
-        return ServiceToHaproxyMatcher.bind(
-                plans.registry(), ServiceToHaproxyMatcher::literal, actual(), ServiceToHaproxyMapping.NONE);
+        return bindAfter(ServiceToHaproxyMapping.NONE, plans);
+    }
+
+    private ServiceToHaproxyMapping bindAfter(ServiceToHaproxyMapping before, Plans plans) {
+        return ServiceToHaproxyMatcher.bind(plans.registry(), ServiceToHaproxyMatcher::literal, actual(), before);
+    }
+
+    /** Adds a slot of a {@code server-template} for which HAProxy's resolver has no address. */
+    private void emptySlot(String server) {
+        ServerRef ref = new ServerRef("web", server);
+        servers.put(
+                ref, new ServerState(ref, Optional.empty(), 80, 0, 32, 1, 1, Optional.of("web.example.org"), 0, 0, 0));
     }
 
     private ActualState actual() {
