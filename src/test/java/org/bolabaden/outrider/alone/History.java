@@ -115,6 +115,13 @@ final class History {
         return commands.stream().filter(command -> command.at() >= from && command.at() <= to);
     }
 
+    /** Whether the operator has set the server to stopping, and its check has not been enabled for a whole fall. */
+    boolean mayOnlyBeStopping(int server, double at) {
+        return commands(0, at).anyMatch(command -> command.server() == server && command.sets("health stopping"))
+                && samples(at - backend.check().longestFall(), at)
+                        .anyMatch(sample -> !sample.alone().get(server).checked());
+    }
+
     boolean isFirstOfRound() {
         return story == round.scenario.stories().getFirst();
     }

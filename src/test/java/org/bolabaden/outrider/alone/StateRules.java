@@ -57,18 +57,11 @@ final class StateRules {
                                 && !earlier.alone().get(server).up()
                                 && history.behaviours(server, earlier.at() - check.longestFall(), earlier.at())
                                         .allMatch(check.form()::fails)
-                                && !mayOnlyBeStopping(history, server, earlier.at())
+                                // A server that is stopping needs no rise.
+                                && !history.mayOnlyBeStopping(server, earlier.at())
                                 && isUndisturbed(history, server, earlier.at(), sample.at()))
                 && !history.agentMayDiffer(server, sample.at())
                 && !Allowed.LAST_SERVER_SKIPS_ITS_RISE.applies(history, server, sample.at()));
-    }
-
-    /** A server that is stopping needs no {@code rise}, unless its check has been enabled for a whole {@code fall}. */
-    private static boolean mayOnlyBeStopping(History history, int server, double at) {
-        return history.commands(0, at)
-                        .anyMatch(command -> command.server() == server && command.sets("health stopping"))
-                && history.samples(at - history.backend.check().longestFall(), at)
-                        .anyMatch(sample -> !sample.alone().get(server).checked());
     }
 
     /** After a reload with a state file, a server that was down may have to rise anew. */

@@ -34,13 +34,22 @@ final class StatusRules {
                         status.at(),
                         sample -> (history.backend.http()
                                         || sample.ours().stream().noneMatch(ServerRow::up))
-                                && sample.alone().stream()
-                                        .anyMatch(row -> !row.maintenance() && !row.drain() && row.weight() > 0)))
+                                && !history.backend
+                                        .eachServer()
+                                        .allMatch(server -> isOrderedOut(history, sample, server))))
                 .filter(status -> history.backend
                         .eachServer()
                         .noneMatch(server -> Allowed.STATUS_COUNTS_ANEW.applies(history, server, status.at())))
                 .map(status -> "at %.1f s all requests fail, and the status names no fault".formatted(status.at()))
                 .findFirst();
+    }
+
+    private static boolean isOrderedOut(History history, History.Sample sample, int server) {
+        ServerRow row = sample.alone().get(server);
+        return row.maintenance()
+                || row.drain()
+                || row.weight() == 0
+                || (!row.up() && history.mayOnlyBeStopping(server, sample.at()));
     }
 
     static Optional<String> inventedOutage(History history) {
