@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param ports the host's port for each exposed one, or 0 if it is not published
  * @param health the verdict of its health check; empty if it has none
  * @param networks its addresses in further networks, by their names
+ * @param id its name, unless it has got {@link #withNewId one as Docker makes them}
  */
 public record Container(
         String name,
@@ -21,7 +22,9 @@ public record Container(
         Map<String, String> labels,
         Map<Integer, Integer> ports,
         String health,
-        Map<String, String> networks) {
+        Map<String, String> networks,
+        List<Mount> mounts,
+        String id) {
     /** The label by which a test names the image. */
     public static final String IMAGE = "test.image";
 
@@ -29,12 +32,22 @@ public record Container(
         labels = Map.copyOf(labels);
     }
 
+    public Container(
+            String name,
+            String address,
+            Map<String, String> labels,
+            Map<Integer, Integer> ports,
+            String health,
+            Map<String, String> networks) {
+        this(name, address, labels, ports, health, networks, List.of(), name);
+    }
+
     public Container(String name, String address, Map<String, String> labels) {
         this(name, address, labels, address.isEmpty() ? Map.of() : Map.of(EchoApplication.PORT, 0), "", Map.of());
     }
 
     Container labelled(Map<String, String> others) {
-        return new Container(name, address, others, ports, health, networks);
+        return new Container(name, address, others, ports, health, networks, mounts, id);
     }
 
     Container exposing(Integer... only) {
@@ -44,20 +57,35 @@ public record Container(
                 labels,
                 Stream.of(only).collect(Collectors.toMap(port -> port, _ -> 0)),
                 health,
-                networks);
+                networks,
+                mounts,
+                id);
     }
 
     /** Docker only reports that port of the host. No program listens there. */
     public Container publishedAt(int port) {
-        return new Container(name, address, labels, Map.of(EchoApplication.PORT, port), health, networks);
+        return new Container(name, address, labels, Map.of(EchoApplication.PORT, port), health, networks, mounts, id);
     }
 
     Container withHealth(String verdict) {
-        return new Container(name, address, labels, ports, verdict, networks);
+        return new Container(name, address, labels, ports, verdict, networks, mounts, id);
     }
 
     Container alsoIn(String network, String itsAddress) {
-        return new Container(name, address, labels, ports, health, Map.of(network, itsAddress));
+        return new Container(name, address, labels, ports, health, Map.of(network, itsAddress), mounts, id);
+    }
+
+    public Container mounting(Mount... all) {
+        return new Container(name, address, labels, ports, health, networks, List.of(all), id);
+    }
+
+    /** Returns another container of the same name, as an update makes one. */
+    public Container withNewId() {
+        return new Container(name, address, labels, ports, health, networks, mounts, Mount.randomId());
+    }
+
+    Container renamed(String next) {
+        return new Container(next, address, labels, ports, health, networks, mounts, id);
     }
 
     public static Container inHostNetwork(String name, Map<String, String> labels) {
@@ -68,7 +96,9 @@ public record Container(
     Map<String, Object> listed(boolean running) {
         return Map.of(
                 "Id",
-                name,
+                id,
+                "Mounts",
+                mounts.stream().map(Mount::described).toList(),
                 "Names",
                 List.of("/" + name),
                 "Image",
@@ -100,7 +130,9 @@ public record Container(
         }
         return Map.of(
                 "Id",
-                name,
+                id,
+                "Mounts",
+                mounts.stream().map(Mount::described).toList(),
                 "Name",
                 "/" + name,
                 "State",
@@ -118,7 +150,7 @@ public record Container(
     }
 
     Map<String, Object> event(String action, Map<String, String> attributes) {
-        return Map.of("Type", "container", "Action", action, "Actor", Map.of("ID", name, "Attributes", attributes));
+        return Map.of("Type", "container", "Action", action, "Actor", Map.of("ID", id, "Attributes", attributes));
     }
 
     private String network() {

@@ -2,12 +2,14 @@ package org.bolabaden.outrider.endtoend.rig;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
+import java.net.URLDecoder;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
@@ -21,16 +23,34 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The socket of a {@link StandInDocker}. It speaks HTTP, keeps the event streams, and knows nothing of containers. */
 final class DockerSocket {
     private final Path file;
     private final BiFunction<HttpMessage, String, HttpMessage> api;
-    private final List<OutputStream> eventReaders = new ArrayList<>();
+    private final List<Subscriber> eventReaders = new ArrayList<>();
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
     private volatile Optional<String> rawAnswer = Optional.empty();
     private Optional<String> firstEvent = Optional.empty();
     private ServerSocketChannel listener;
+
+    /** A reader of events, with the {@code filters} of its request. */
+    private record Subscriber(OutputStream out, JsonNode filters) {
+        boolean wants(JsonNode event) {
+            return allows("type", event.path("Type").asText())
+                    && allows("event", event.path("Action").asText().replaceFirst(":.*", ""));
+        }
+
+        /** A filter is a list of values, or an object that has them as keys. */
+        private boolean allows(String key, String value) {
+            JsonNode filter = filters.path(key);
+            return filter.isEmpty()
+                    || filter.has(value)
+                    || filter.valueStream().anyMatch(one -> one.asText().equals(value));
+        }
+    }
 
     /** Creates the socket for an API that gets each request, and its path without version and query. */
     DockerSocket(Path file, BiFunction<HttpMessage, String, HttpMessage> api) {
@@ -83,7 +103,7 @@ final class DockerSocket {
                 asked.add(request.method() + " " + request.path().replaceFirst("\\?.*", ""));
                 String path = request.path().replaceAll("^/v[0-9.]+|\\?.*", "");
                 if (path.equals("/events")) {
-                    subscribe(out);
+                    subscribe(new Subscriber(out, filtersOf(request)));
                 } else if (rawAnswer.isPresent()) {
                     out.write(rawAnswer.get().getBytes(UTF_8));
                     return;
@@ -96,9 +116,15 @@ final class DockerSocket {
         }
     }
 
-    private synchronized void subscribe(OutputStream reader) throws IOException {
-        reader.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
-                .getBytes(UTF_8));
+    private static JsonNode filtersOf(HttpMessage request) {
+        Matcher filters = Pattern.compile("[?&]filters=([^&]+)").matcher(request.path());
+        return YamlFile.parse(filters.find() ? URLDecoder.decode(filters.group(1), UTF_8) : "{}");
+    }
+
+    private synchronized void subscribe(Subscriber reader) throws IOException {
+        reader.out()
+                .write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
+                        .getBytes(UTF_8));
         eventReaders.add(reader);
         firstEvent.ifPresent(event -> send(reader, event));
     }
@@ -111,11 +137,18 @@ final class DockerSocket {
         eventReaders.removeIf(reader -> !send(reader, event));
     }
 
-    private static boolean send(OutputStream reader, String event) {
+    /** Sends the event to those subscribers whose filters let it pass. */
+    synchronized void publish(JsonNode event) {
+        eventReaders.removeIf(reader -> reader.wants(event) && !send(reader, event.toString()));
+    }
+
+    private static boolean send(Subscriber reader, String event) {
         String line = event + "\n";
         try {
-            reader.write(
-                    "%x\r\n%s\r\n".formatted(line.getBytes(UTF_8).length, line).getBytes(UTF_8));
+            reader.out()
+                    .write("%x\r\n%s\r\n"
+                            .formatted(line.getBytes(UTF_8).length, line)
+                            .getBytes(UTF_8));
             return true;
         } catch (IOException closed) {
             return false;
@@ -123,8 +156,8 @@ final class DockerSocket {
     }
 
     synchronized void endEventStreams() throws IOException {
-        for (OutputStream reader : eventReaders) {
-            reader.close();
+        for (Subscriber reader : eventReaders) {
+            reader.out().close();
         }
         eventReaders.clear();
     }

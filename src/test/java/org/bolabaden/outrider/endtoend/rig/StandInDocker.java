@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.endtoend.rig;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
  * answers, also ones that no real Docker gives.
  */
 public final class StandInDocker implements AutoCloseable {
+    private static final Instant NEVER = Instant.parse("0001-01-01T00:00:00Z");
 
     private final UnaryOperator<String> addresses;
     private final DockerSocket socket;
@@ -27,6 +29,9 @@ public final class StandInDocker implements AutoCloseable {
     private final Map<String, Integer> exitCodes = new HashMap<>();
     private final Set<String> outOfMemory = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
+    private final Map<String, Instant> createdAt = new HashMap<>();
+    private final Map<String, Instant> startedAt = new HashMap<>();
+    private final StandInVolumes volumes = new StandInVolumes(this::announce);
     private Optional<String> dictatedList = Optional.empty();
     private String version = "1.47";
 
@@ -53,6 +58,10 @@ public final class StandInDocker implements AutoCloseable {
     /** Returns the method and path of each request so far. */
     public List<String> asked() {
         return socket.asked();
+    }
+
+    public StandInVolumes volumes() {
+        return volumes;
     }
 
     /** Listens at a new socket and keeps its containers, as a Docker does that restarts with live-restore. */
@@ -92,18 +101,43 @@ public final class StandInDocker implements AutoCloseable {
      * KEY=VALUE.
      */
     public void run(String name, String... labels) {
+        run(container(name, labels));
+    }
+
+    /** Returns the container that {@link #run(String, String...)} would start. */
+    public Container container(String name, String... labels) {
         Map<String, String> all = new HashMap<>(Map.of("traefik.enable", "true"));
         for (String label : labels) {
             String[] parts = label.split("=", 2);
             all.put(parts[0], parts[1]);
         }
-        run(new Container(name, addresses.apply(name), all));
+        return new Container(name, addresses.apply(name), all);
     }
 
     /** Starts the container, in place of one with the same name. */
     public synchronized void run(Container container) {
-        containers.put(container.name(), container);
+        create(container);
         start(container.name());
+    }
+
+    /** Creates the container and those of its volumes that are missing, as {@code docker create} does. */
+    public synchronized void create(Container container) {
+        volumes.createMissing(container);
+        containers.put(container.name(), container);
+        stopped.add(container.name());
+        exitCodes.remove(container.name());
+        createdAt.put(container.id(), Instant.now());
+        startedAt.remove(container.id());
+        announce(container.event("create"));
+    }
+
+    /** Gives a container another name, as Compose does in an update. */
+    public synchronized void rename(String name, String next) {
+        containers.put(next, containers.remove(name).renamed(next));
+        if (stopped.remove(name)) {
+            stopped.add(next);
+        }
+        announce(containers.get(next).event("rename", Map.of("name", next, "oldName", "/" + name)));
     }
 
     public synchronized void start(String name) {
@@ -111,6 +145,8 @@ public final class StandInDocker implements AutoCloseable {
         outOfMemory.remove(name);
         paused.remove(name);
         exitCodes.remove(name);
+        startedAt.put(containers.get(name).id(), Instant.now());
+        volumes.mount(containers.get(name));
         announce(containers.get(name).event("start"));
     }
 
@@ -122,6 +158,7 @@ public final class StandInDocker implements AutoCloseable {
     /** Docker reports the container as stopped. The server at its address is the test's to close. */
     public synchronized void stop(String name) {
         stopped.add(name);
+        volumes.unmount(containers.get(name));
         announce(containers.get(name).event("die"));
     }
 
@@ -129,6 +166,7 @@ public final class StandInDocker implements AutoCloseable {
     public synchronized void exit(String name, int code) {
         stopped.add(name);
         exitCodes.put(name, code);
+        volumes.unmount(containers.get(name));
         announce(containers.get(name).event("die", Map.of("name", name, "exitCode", Integer.toString(code))));
     }
 
@@ -177,6 +215,7 @@ public final class StandInDocker implements AutoCloseable {
         containers.clear();
         stopped.clear();
         next.forEach(container -> containers.put(container.name(), container));
+        next.forEach(volumes::createMissing);
         next.stream()
                 .map(container -> container.event("start"))
                 .findFirst()
@@ -187,10 +226,14 @@ public final class StandInDocker implements AutoCloseable {
 
     /** Traefik lists the containers before it subscribes. A stream's first event makes it see a change in between. */
     private void announce(Map<String, Object> event) {
+        Instant now = Instant.now();
+        Map<String, Object> timed = new HashMap<>(event);
+        timed.put("time", now.getEpochSecond());
+        timed.put("timeNano", Instant.EPOCH.until(now).toNanos());
         socket.beginNewStreamsWith(
                 YamlFile.tree(Container.inHostNetwork("none", Map.of()).event("start"))
                         .toString());
-        tell(YamlFile.tree(event).toString());
+        socket.publish(YamlFile.tree(timed));
     }
 
     private synchronized HttpMessage answer(HttpMessage request, String path) {
@@ -206,48 +249,65 @@ public final class StandInDocker implements AutoCloseable {
                     .map(list -> jsonText(200, list))
                     .orElseGet(() -> json(200, list(request.path().matches(".*[?&]all=(1|true).*"))));
         }
-        Container container = containers.get(path.replaceAll("^/containers/|/json$", ""));
-        return container == null
-                ? json(404, Map.of("message", "no such container"))
-                : json(
-                        200,
-                        ended(
-                                container,
-                                container.inspected(isRunning(container)),
-                                "State",
-                                code -> Map.of(
-                                        "Running",
-                                        false,
-                                        "Status",
-                                        "exited",
-                                        "ExitCode",
-                                        code,
-                                        "OOMKilled",
-                                        outOfMemory.contains(container.name()))));
+        if (path.startsWith("/volumes")) {
+            return found(volumes.answer(path), "no such volume");
+        }
+        String wanted = path.replaceAll("^/containers/|/json$", "");
+        return found(
+                containers.values().stream()
+                        .filter(container -> container.id().equals(wanted)
+                                || container.name().equals(wanted))
+                        .findFirst()
+                        .map(this::inspected),
+                "no such container");
+    }
+
+    private HttpMessage found(Optional<?> value, String otherwise) {
+        return value.map(one -> json(200, one)).orElseGet(() -> json(404, Map.of("message", otherwise)));
     }
 
     private List<Map<String, Object>> list(boolean alsoStopped) {
         return containers.values().stream()
                 .filter(container -> alsoStopped || isRunning(container))
-                .map(container -> ended(container, listed(container), "Status", "Exited (%d) 1 second ago"::formatted))
+                .map(this::listed)
                 .toList();
     }
 
     private Map<String, Object> listed(Container container) {
         Map<String, Object> entry = new HashMap<>(container.listed(isRunning(container)));
+        entry.put(
+                "Created", createdAt.getOrDefault(container.id(), Instant.EPOCH).getEpochSecond());
         if (paused.contains(container.name())) {
             entry.replace("State", "running", "paused");
+        }
+        if (exitCodes.containsKey(container.name())) {
+            entry.put("Status", "Exited (%d) 1 second ago".formatted(exitCodes.get(container.name())));
+        }
+        if (isOnlyCreated(container)) {
+            entry.putAll(Map.of("State", "created", "Status", "Created"));
         }
         return entry;
     }
 
-    private Map<String, Object> ended(
-            Container container, Map<String, Object> response, String key, IntFunction<Object> ofExitCode) {
-        Map<String, Object> all = new HashMap<>(response);
+    private ObjectNode inspected(Container container) {
+        ObjectNode entry = (ObjectNode) YamlFile.tree(container.inspected(isRunning(container)));
+        entry.put(
+                "Created", createdAt.getOrDefault(container.id(), Instant.EPOCH).toString());
+        ObjectNode state = entry.withObjectProperty("State");
+        state.put("StartedAt", startedAt.getOrDefault(container.id(), NEVER).toString());
         if (exitCodes.containsKey(container.name())) {
-            all.put(key, ofExitCode.apply(exitCodes.get(container.name())));
+            state.put("ExitCode", exitCodes.get(container.name()))
+                    .put("OOMKilled", outOfMemory.contains(container.name()))
+                    .remove("Health");
         }
-        return all;
+        if (isOnlyCreated(container)) {
+            state.put("Status", "created");
+        }
+        return entry;
+    }
+
+    private boolean isOnlyCreated(Container container) {
+        return !isRunning(container) && createdAt.containsKey(container.id()) && !startedAt.containsKey(container.id());
     }
 
     private boolean isRunning(Container container) {
