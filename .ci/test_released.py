@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 SCRIPT = pathlib.Path(__file__).resolve().parent / "released"
-RELEASES = ("0946195", "151b60d", "19d3e08", "633e50a", "7df14a8", "a2d4c0e", "a80d493")
+RELEASES = ("0946195", "0c4a58c", "151b60d", "19d3e08", "633e50a", "7df14a8", "a2d4c0e", "a80d493")
 
 
 def run_with(built):

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Assumptions;
 public final class ReleasedProgram {
     /** All releases, from the oldest to the newest. */
     public static final List<String> COMMITS =
-            List.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a", "a80d493", "19d3e08");
+            List.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a", "a80d493", "19d3e08", "0c4a58c");
 
     private ReleasedProgram() {}
 

@@ -19,7 +19,7 @@ record Checkout(Path directory, DockerHosts hosts) {
      */
     void goBackTo(String release) {
         hosts.expectOtherReleases();
-        Debian.succeed(900, ".ci/released");
+        Debian.succeed(900, ".ci/released", release);
         git("rm", "-qr", ".");
         git("checkout", "-q", release, "--", ".");
         git("checkout", "-q", "HEAD", "--", "src/main/docker");

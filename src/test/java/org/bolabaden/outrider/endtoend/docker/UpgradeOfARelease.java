@@ -27,7 +27,7 @@ class UpgradeOfARelease {
 
     /** Each release takes minutes, so {@code -Doutrider.upgrade.from=19d3e08} chooses one. */
     static List<String> releases() {
-        return List.of(System.getProperty("outrider.upgrade.from", "19d3e08,a80d493,633e50a,a2d4c0e,0946195")
+        return List.of(System.getProperty("outrider.upgrade.from", "0c4a58c,19d3e08,a80d493,633e50a,a2d4c0e,0946195")
                 .split(","));
     }
 

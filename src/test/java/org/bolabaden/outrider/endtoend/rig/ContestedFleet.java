@@ -191,6 +191,7 @@ public final class ContestedFleet {
     public void assertDouglasKnowsOfItsRemoval() {
         Reports.eventually(
                 () -> assertThat(Reports.overview(douglas).toString()).contains("was removed from the fleet"));
-        assertThat(douglas.outrider().get("/health/ready").status()).isEqualTo(503);
+        Reports.eventually(() ->
+                assertThat(douglas.outrider().get("/health/ready").status()).isEqualTo(503));
     }
 }
