@@ -62,7 +62,7 @@ final class OneAtATimeRule {
                         .map(turn -> ": "
                                 + turn.node()
                                         .map(node -> "the copy on " + node + " is active")
-                                        .orElse(turn.whyNone()))
+                                        .orElse(turn.reason()))
                         .orElse("");
     }
 

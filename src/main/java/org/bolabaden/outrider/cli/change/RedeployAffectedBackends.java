@@ -137,6 +137,7 @@ record RedeployAffectedBackends(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 

@@ -159,6 +159,7 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                     .flatMap(ServiceJson.LastCheck::said)
                     .ifPresent(said -> out.println(terminal.faint("    its last check said: " + said)));
         }
+        service.single().ifPresent(why -> out.println("No other copy gets clients: " + why));
         String heading = dryRun ? "Actions in HAProxy, if this were no dry run: " : "Actions in HAProxy: ";
         service.actions().ifPresent(actions -> out.println(heading + actions.summary()));
         RedisPrimaryText.explain(terminal, service);

@@ -7,10 +7,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * The fleet's choice of the one copy that gets the clients of a service.
  *
  * @param node the node of that copy; empty if this node must refuse the clients
- * @param whyNone why this node refuses them; empty if it does not
+ * @param reason why this node refuses them, or why no other copy may stand in; empty if one may
  * @param endsAtBoot true if a proxy that starts must wait for Outrider: the data may have been restored elsewhere
  */
-public record ServiceTurn(Optional<NodeName> node, String whyNone, boolean endsAtBoot) {
+public record ServiceTurn(Optional<NodeName> node, String reason, boolean endsAtBoot) {
     public static ServiceTurn of(NodeName node) {
         return new ServiceTurn(Optional.of(node), "", false);
     }
@@ -21,7 +21,7 @@ public record ServiceTurn(Optional<NodeName> node, String whyNone, boolean endsA
 
     /** Returns the same choice with another name for its node. */
     public ServiceTurn renamed(NodeName name) {
-        return new ServiceTurn(Optional.of(name), whyNone, endsAtBoot);
+        return new ServiceTurn(Optional.of(name), reason, endsAtBoot);
     }
 
     public boolean isAt(NodeName other) {

@@ -4,8 +4,10 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -18,18 +20,31 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param self the name that this node had
  * @param dead the dead nodes, each with its last sign of life
  * @param pools the hosts that were reported as pools, each with the time of the report
+ * @param formerPools the claims with data that stay a pool after an upgrade; empty in the file of a release that read no mounts
  */
-public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
+public record OwnersFile(
+        Optional<NodeName> self,
+        Map<NodeName, Instant> dead,
+        Map<String, Instant> pools,
+        Optional<Set<String>> formerPools) {
     private static final String NAME = "owners.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
     @RegisterForReflection
-    private record Stored(Optional<String> node, Map<String, Instant> dead, Map<String, Instant> pools)
+    private record Stored(
+            Optional<String> node,
+            Map<String, Instant> dead,
+            Map<String, Instant> pools,
+            Optional<List<String>> formerPools)
             implements JsonRecord {
         OwnersFile toOwners() {
             Map<NodeName, Instant> deaths = new TreeMap<>();
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
-            return new OwnersFile(node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools));
+            return new OwnersFile(
+                    node.filter(HostName::isValid).map(NodeName::new),
+                    deaths,
+                    new TreeMap<>(pools),
+                    formerPools.map(Set::copyOf));
         }
     }
 
@@ -39,13 +54,19 @@ public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, M
      */
     public static OwnersFile read(Path stateDirectory) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toOwners)
-                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of()));
+                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of())));
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
     public void write(Path stateDirectory) throws IOException {
         Map<String, Instant> deaths = new TreeMap<>();
         dead.forEach((node, alive) -> deaths.put(node.value(), alive));
-        FILE.write(stateDirectory.resolve(NAME), new Stored(self.map(NodeName::value), deaths, new TreeMap<>(pools)));
+        FILE.write(
+                stateDirectory.resolve(NAME),
+                new Stored(
+                        self.map(NodeName::value),
+                        deaths,
+                        new TreeMap<>(pools),
+                        formerPools.map(ids -> ids.stream().sorted().toList())));
     }
 }

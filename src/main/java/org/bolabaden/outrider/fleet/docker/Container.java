@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.fleet.holders.OwnData;
 
 /**
  * What must be known of a container to reach it.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param onHost whether it uses the host's network
  * @param unclear the part of its definition that could not be understood, with the remedy
  * @param traefik how it is started, if it is a Traefik
+ * @param data what it keeps on its node
  */
 public record Container(
         String name,
@@ -25,7 +27,8 @@ public record Container(
         boolean onHost,
         Optional<String> unclear,
         Optional<TraefikStaticConfigSources> traefik,
-        Health health) {
+        Health health,
+        OwnData data) {
     /** What Docker says of a container that it lists as running. Traefik makes routers only for one that is ready. */
     public enum Health {
         /** The container passes its health check, or has none. */
@@ -50,7 +53,7 @@ public record Container(
             boolean onHost,
             Optional<String> unclear,
             Optional<TraefikStaticConfigSources> traefik) {
-        this(name, place, image, labels, ports, onHost, unclear, traefik, Health.READY);
+        this(name, place, image, labels, ports, onHost, unclear, traefik, Health.READY, OwnData.NONE);
     }
 
     /** Creates a container that is no Traefik. */

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
@@ -31,7 +33,7 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  */
 public record ContainerStates(
         Map<String, ContainerState> byRequest,
-        List<Requester> requesters,
+        RequesterIndex requesters,
         Set<String> ofOneOffs,
         List<ContainerInTransition> changes,
         ContainerActivity activity) {
@@ -39,15 +41,27 @@ public record ContainerStates(
     /**
      * One container, and what its labels ask for.
      *
-     * @param singleRules the rules of its routers, if it says {@code single}. Of two routers with one rule a node
+     * @param project its Compose project, or that of an older container with the same data and the same requests
+     * @param singleRules the rules of its routers, if it is {@code single}. Of two routers with one rule a node
      *     shares only one
      */
-    public record Requester(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
+    public record Requester(
+            String project,
+            Set<String> requests,
+            Set<String> singleRules,
+            CopyPolicy copyPolicy,
+            OwnData data,
+            ContainerState state) {
 
         /** Parsing the labels costs more than the rest of a listing, so a container's last result is used again. */
         static Requester of(Container container, ContainerState state, KeyedMemoizer<String, Requester> last) {
             Requester known = last.of(container.place(), container, () -> of(container, state));
-            return new Requester(known.project(), known.requests(), known.singleRules(), state);
+            return new Requester(
+                    known.project(), known.requests(), known.singleRules(), known.copyPolicy(), known.data(), state);
+        }
+
+        Requester in(String other) {
+            return new Requester(other, requests, singleRules, copyPolicy, data, state);
         }
 
         static Requester of(Container container, ContainerState state) {
@@ -59,6 +73,8 @@ public record ContainerStates(
                     routers.map(LabelDeclaredRouter::rule)
                             .filter(rule -> rule.contains("Host("))
                             .collect(Collectors.toSet()),
+                    OutriderLabels.copies(container),
+                    container.data(),
                     state);
         }
     }
@@ -74,11 +90,17 @@ public record ContainerStates(
      * @param details gives {@code State} of {@code docker inspect} for an entry, or a missing node
      */
     public static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details) {
-        return read(list, details, _ -> false, new KeyedMemoizer<>());
+        return read(
+                list,
+                new ContainerData(list, DockerVolumes.of(MissingNode.getInstance())),
+                details,
+                _ -> false,
+                new KeyedMemoizer<>());
     }
 
     static ContainerStates read(
             JsonNode list,
+            ContainerData data,
             Function<JsonNode, JsonNode> details,
             Predicate<String> stopped,
             KeyedMemoizer<String, Requester> last) {
@@ -88,7 +110,7 @@ public record ContainerStates(
         Set<String> ofOneOffs = new HashSet<>();
         List<Requester> requesters = new ArrayList<>();
         for (JsonNode listed : list) {
-            Container container = ContainerListParser.container(listed);
+            Container container = ContainerListParser.container(listed, data.of(listed));
             if (container.isOneOff()) {
                 OutriderLabels.requests(container).forEach(ofOneOffs::add);
             } else if (!listed.path("State").asText().equals("removing")) {
@@ -98,7 +120,7 @@ public record ContainerStates(
                 requesters.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, requesters, ofOneOffs, List.of(), ContainerActivity.NONE);
+        return new ContainerStates(states, RequesterIndex.of(requesters), ofOneOffs, List.of(), ContainerActivity.NONE);
     }
 
     ContainerStates with(List<ContainerInTransition> present) {
@@ -127,10 +149,20 @@ public record ContainerStates(
         if (place.isPort()) {
             return ofRequest(requests(place, application).getFirst());
         }
+        return deciding(place, application).map(Requester::state);
+    }
+
+    /** Returns the data of the application's container that asks for the place. */
+    public OwnData dataOf(ClaimedPlace place, ApplicationId application) {
+        return deciding(place, application).map(Requester::data).orElse(OwnData.NONE);
+    }
+
+    /** Of several containers in one state the oldest counts, which had the clients first. */
+    private Optional<Requester> deciding(ClaimedPlace place, ApplicationId application) {
         return requestersFor(place, application)
-                .filter(one -> application.project().map(one.project()::equals).orElse(true))
-                .map(Requester::state)
-                .min(Comparator.comparing(ContainerState::kind));
+                .filter(one -> place.isPort()
+                        || application.project().map(one.project()::equals).orElse(true))
+                .min(Comparator.comparing(one -> one.state().kind()));
     }
 
     /** Returns the application once for each Compose project in which a container runs that asks for the host name. */
@@ -162,15 +194,11 @@ public record ContainerStates(
 
     private Stream<Requester> requestersFor(ClaimedPlace place, ApplicationId application) {
         List<String> requests = requests(place, application);
-        List<Requester> named = requesters.stream()
-                .filter(one -> !Collections.disjoint(one.requests(), requests))
-                .toList();
-        List<String> rules = named.stream()
+        Stream<String> rules = requesters
+                .withAny(requests.stream())
                 .flatMap(one -> one.singleRules().stream())
-                .filter(rule -> rule.contains("`" + place.host() + "`"))
-                .toList();
-        return requesters.stream()
-                .filter(one -> named.contains(one) || !Collections.disjoint(one.singleRules(), rules));
+                .filter(rule -> rule.contains("`" + place.host() + "`"));
+        return requesters.withAny(Stream.concat(requests.stream(), rules));
     }
 
     /** Returns the state of the container whose labels give this router, such as {@code shop@docker}, that host. */

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks Docker for its containers and its events, over its socket and in the API version that Docker offers. No request
+ * Asks Docker for its containers, volumes and events, over its socket and in the API version that Docker offers. No request
  * changes anything. Only {@link #inspect} gets a container's environment, and drops it.
  */
 public record DockerApi(Path socket) {
@@ -33,8 +33,9 @@ public record DockerApi(Path socket) {
     private static final int PIECE = 16_384;
     private static final int OK = 200;
     private static final int MAX_FAULT = 300;
-    private static final String EVENT_FILTER = "{\"type\":[\"container\"],"
-            + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\"]}";
+    private static final String EVENT_FILTER = "{\"type\":[\"container\",\"volume\"],"
+            + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\","
+            + "\"create\",\"mount\"]}";
 
     /** An action that runs once the event stream is subscribed. */
     interface Step {
@@ -56,7 +57,8 @@ public record DockerApi(Path socket) {
     }
 
     List<Container> containers(String version) throws IOException {
-        return ContainerListParser.read(list(version));
+        JsonNode all = listAll(version);
+        return ContainerListParser.read(all, new ContainerData(all, DockerVolumes.of(volumes(version))));
     }
 
     /**
@@ -65,9 +67,11 @@ public record DockerApi(Path socket) {
      * @throws IOException as {@link #containers()} does
      */
     public List<Container> allContainers() throws IOException {
-        return listAll(version())
-                .valueStream()
-                .map(ContainerListParser::container)
+        String version = version();
+        JsonNode all = listAll(version);
+        ContainerData data = new ContainerData(all, DockerVolumes.of(volumes(version)));
+        return all.valueStream()
+                .map(one -> ContainerListParser.container(one, data.of(one)))
                 .toList();
     }
 
@@ -102,8 +106,16 @@ public record DockerApi(Path socket) {
         return inspect(version, id).at("/Config/StopSignal").asText();
     }
 
+    /** Returns Docker's list of volumes; a missing node if a proxy before the socket refuses. */
+    JsonNode volumes(String version) {
+        return optional(version + "/volumes");
+    }
+
     private JsonNode inspect(String version, String id) {
-        String path = version + "/containers/" + URLEncoder.encode(id, StandardCharsets.UTF_8) + "/json";
+        return optional(version + "/containers/" + URLEncoder.encode(id, StandardCharsets.UTF_8) + "/json");
+    }
+
+    private JsonNode optional(String path) {
         try (HttpExchange exchange = get(path, TIMEOUT_MILLIS)) {
             return JsonTrees.parse(readAll(exchange));
         } catch (IOException refused) {
@@ -127,11 +139,7 @@ public record DockerApi(Path socket) {
      * socket.
      */
     private JsonNode namespaces(String version) {
-        try (HttpExchange exchange = get(version + "/libpod/containers/json?namespace=true", TIMEOUT_MILLIS)) {
-            return JsonTrees.parse(readAll(exchange));
-        } catch (IOException refused) {
-            return MissingNode.getInstance();
-        }
+        return optional(version + "/libpod/containers/json?namespace=true");
     }
 
     /**
@@ -148,7 +156,7 @@ public record DockerApi(Path socket) {
     }
 
     /**
-     * Passes Docker's container events to the listener, until Docker ends the connection or is silent for that time.
+     * Passes Docker's events of containers and volumes to the listener, until Docker ends the connection or is silent for that time.
      *
      * @param subscribed is run once the subscription stands, so that no later event is missed
      * @throws IOException when Docker does not answer, or the connection breaks

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the containers that Docker runs on this node, on a thread of its own. It subscribes to events first and lists
@@ -44,6 +45,7 @@ public final class DockerContainerWatcher implements Stage {
     private final InstantSource clock;
     private final PeriodicWorker worker;
     private volatile Optional<Path> socket = Optional.empty();
+    private volatile Path stateDirectory = Path.of("");
     private volatile Optional<LocalPublishedServices> seen = Optional.empty();
     private volatile boolean subscribed;
     private boolean working;
@@ -56,12 +58,14 @@ public final class DockerContainerWatcher implements Stage {
     private final PrunedContainers pruned = new PrunedContainers();
     private final StuckContainerDetector stuckDetector = new StuckContainerDetector();
     private final KeyedMemoizer<String, ContainerStates.Requester> askers = new KeyedMemoizer<>();
+    private final KeyedMemoizer<String, Set<String>> settingKeys = new KeyedMemoizer<>();
+    private @Nullable DockerVolumeWatcher volumes;
     private Map<String, String> vanished = Map.of();
     private Set<String> stuck = Set.of();
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states =
-            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerActivity.NONE);
+            new ContainerStates(Map.of(), RequesterIndex.of(List.of()), Set.of(), List.of(), ContainerActivity.NONE);
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
@@ -100,6 +104,7 @@ public final class DockerContainerWatcher implements Stage {
 
     @Override
     public synchronized void configure(Configuration configured) {
+        stateDirectory = configured.settings().stateDir();
         socket = configured.settings().discovery().flatMap(DiscoverySettings::docker);
         if (!working && socket.isPresent()) {
             working = true;
@@ -125,6 +130,7 @@ public final class DockerContainerWatcher implements Stage {
             if (gone instanceof SocketTimeoutException && failures == 0 && !listedAt.isBefore(begun)) {
                 return Duration.ZERO;
             }
+            volumes().lostDocker();
             if (++failures == REPORTED_AT) {
                 events.emit(Event.warn("docker_failed")
                         .reason(gone.getMessage()
@@ -137,14 +143,22 @@ public final class DockerContainerWatcher implements Stage {
         }
     }
 
+    private DockerVolumeWatcher volumes() {
+        if (volumes == null) {
+            volumes = new DockerVolumeWatcher(stateDirectory, events);
+        }
+        return volumes;
+    }
+
     private void list(DockerApi api, String version) throws IOException {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
         transitions.correct(all, now);
-        running = ContainerListParser.read(all);
+        ContainerData data = volumes().dataOf(all, () -> api.volumes(version), now);
+        running = ContainerListParser.read(all, data);
         transitions.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
-        states = ContainerStates.read(all, exits::of, transitions::wasStopped, askers);
+        states = ContainerStates.read(all, data, exits::of, transitions::wasStopped, askers);
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
         pruned.listed(all, states.byRequest().keySet(), now);
@@ -162,6 +176,14 @@ public final class DockerContainerWatcher implements Stage {
     private void onEvent(JsonNode event, DockerApi api, String version) throws IOException {
         String action =
                 event.path("Action").asText(event.path("status").asText()).replaceFirst(":.*", "");
+        if (event.path("Type").asText().equals("volume")) {
+            volumes().onEvent(event, () -> api.volumes(version), clock.instant());
+            return;
+        }
+        // These are subscribed for the volumes' sake.
+        if (action.equals("create") || action.equals("mount")) {
+            return;
+        }
         JsonNode attributes = event.path("Actor").path("Attributes");
         String container = attributes.path("name").asText();
         if (action.equals("kill")) {
@@ -228,10 +250,12 @@ public final class DockerContainerWatcher implements Stage {
 
         // A program may survive any signal but SIGKILL. So only a copy in a pool, which loses nothing by it, is
         // withdrawn early.
-        LocalPublishedServices next = OutriderLabels.read(running.stream()
-                        .filter(container -> !transitions.isStopping(container.place(), now)
-                                || OutriderLabels.copies(container).takesTurns())
-                        .toList())
+        LocalPublishedServices next = OutriderLabels.read(
+                        running.stream()
+                                .filter(container -> !transitions.isStopping(container.place(), now)
+                                        || OutriderLabels.copies(container).takesTurns())
+                                .toList(),
+                        settingKeys)
                 .with(states.with(transitions.all()).with(activity()));
         seen = Optional.of(next);
         changed.run();

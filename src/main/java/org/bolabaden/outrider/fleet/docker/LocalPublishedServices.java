@@ -1,11 +1,13 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -20,8 +22,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param published the containers that the other nodes reach at published ports
  * @param notReached the containers that they cannot reach, with the reasons
- * @param routers what the labels say about copies of Traefik's routers, by host name or by a router's name with its
- *     provider
+ * @param routers what labels and mounts say about copies of Traefik's routers, by the keys of {@link CopySettingScope}
  * @param running all containers that run, with or without such labels
  * @param states what Docker says of the containers, the stopped ones included; empty if only the running ones are known
  */
@@ -97,6 +98,28 @@ public record LocalPublishedServices(
     /** Returns a copy with the states of all containers. */
     public LocalPublishedServices with(ContainerStates all) {
         return new LocalPublishedServices(published, notReached, routers, running, Optional.of(all));
+    }
+
+    /** Returns true if mounts decide for the router, Traefik's service or published service with this key. */
+    public boolean hasOwnData(String key) {
+        return routers.get(key) == CopyPolicy.OWN_DATA
+                || published.stream()
+                        .anyMatch(one -> one.copyPolicy() == CopyPolicy.OWN_DATA
+                                && one.key().equals(key));
+    }
+
+    /** Returns a copy in which the containers with these keys are pools, whatever their mounts. */
+    public LocalPublishedServices asPools(Set<String> keys) {
+        Map<String, CopyPolicy> pooled = new HashMap<>(routers);
+        keys.forEach(key -> pooled.replace(key, CopyPolicy.OWN_DATA, CopyPolicy.POOL));
+        return new LocalPublishedServices(
+                published.stream()
+                        .map(one -> keys.contains(one.key()) ? one.with(CopyPolicy.POOL) : one)
+                        .toList(),
+                notReached,
+                pooled,
+                running,
+                states);
     }
 
     public ContainerActivity activity() {

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
@@ -59,14 +59,19 @@ public final class OutriderLabels {
     private OutriderLabels() {}
 
     public static LocalPublishedServices read(List<Container> containers) {
+        return read(containers, new KeyedMemoizer<>());
+    }
+
+    /** Reads the labels, and parses those for Traefik only of the containers that have changed since the last call. */
+    static LocalPublishedServices read(List<Container> containers, KeyedMemoizer<String, Set<String>> keys) {
+        keys.begin(List.of());
         OutriderLabels labels = new OutriderLabels();
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
             CopyPolicy copyPolicy = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
-            if (copyPolicy.isSaid()) {
-                routersOf(container).forEach(name -> labels.routers.merge(name, copyPolicy, CopyPolicy::stricter));
-            }
+            keys.of(container.place(), container, () -> CopySettingScope.of(container, copyPolicy))
+                    .forEach(name -> labels.routers.merge(name, copyPolicy, CopyPolicy::stricter));
             if (!copyPolicy.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
                 container.label(PUBLIC_TCP).ifPresent(value -> labels.tcp(container, PUBLIC_TCP, value));
@@ -91,8 +96,13 @@ public final class OutriderLabels {
         return new HealthCheckLabels(byRouter);
     }
 
-    static CopyPolicy copies(Container container) {
-        return container.label(COPIES).flatMap(CopyPolicy::of).orElse(CopyPolicy.UNSAID);
+    /** Returns what the label says of the copies, or else what the mounts do. */
+    public static CopyPolicy copies(Container container) {
+        boolean hasData = !container.data().isEmpty() && !container.isOneOff();
+        return container
+                .label(COPIES)
+                .flatMap(CopyPolicy::of)
+                .orElse(hasData ? CopyPolicy.OWN_DATA : CopyPolicy.UNSAID);
     }
 
     /** Lists each label that is not understood, and returns true if there is none. */
@@ -143,22 +153,6 @@ public final class OutriderLabels {
     }
 
     /**
-     * Returns the hosts of the container's routers in Traefik, or a router's name where only Traefik knows its hosts.
-     */
-    private static Set<String> routersOf(Container container) {
-        TraefikConfig labelled = LabelConfigParser.read(container.labels());
-        Collection<Router> http = labelled.http().routers().values();
-        Set<String> names = new HashSet<>();
-        Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
-                .forEach(router -> hostsOf(router).forEach(names::add));
-        http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> names.add(router.shortName()));
-        if (http.isEmpty()) {
-            names.add(defaultRouter(container));
-        }
-        return names;
-    }
-
-    /**
      * Returns what a container's labels ask for, also while it is stopped and so has no ports: a {@link #request} for
      * each host of its routers in Traefik, and a {@link PublishedPortService#key} for each of Outrider's own labels.
      */
@@ -188,7 +182,7 @@ public final class OutriderLabels {
         return http.isEmpty() ? Stream.concat(named, Stream.of(request(defaultRouter(container), ""))) : named;
     }
 
-    private static Stream<String> hostsOf(Router router) {
+    static Stream<String> hostsOf(Router router) {
         Rule rule = Rule.readOrGuess(router.ruleText());
         return Stream.concat(
                 rule.hosts().stream(), HostPatterns.in(rule).stream().map(ClaimedHost::text));
@@ -233,7 +227,7 @@ public final class OutriderLabels {
     }
 
     /** The name that Traefik gives the router of a container without labels for one. */
-    private static String defaultRouter(Container container) {
+    static String defaultRouter(Container container) {
         String name = container.name()
                 + container.label(PROJECT).map(project -> "_" + project).orElse("");
         return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelConfigParser.PROVIDER;

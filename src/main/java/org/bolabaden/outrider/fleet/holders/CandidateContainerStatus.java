@@ -13,10 +13,17 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
         /** The container was refused while the holder's node could not record that. */
         REFUSED,
         /** The container was served while other nodes had another holder, or may have had one. */
-        SERVED_TOO
+        SERVED_TOO,
+        /** The container has an empty or unrelated volume where the holder has had its data. */
+        EMPTY
     }
 
     boolean says(Kind expected, ClaimedPlace at, HolderCandidate candidate) {
-        return kind == expected && place.equals(at) && id.covers(candidate.id());
+        return place.equals(at) && says(expected, candidate.id());
+    }
+
+    /** Returns true if this is such a note on that copy. */
+    public boolean says(Kind expected, ApplicationCopyId copy) {
+        return kind == expected && id.covers(copy);
     }
 }

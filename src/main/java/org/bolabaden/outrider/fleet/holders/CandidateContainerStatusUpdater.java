@@ -11,13 +11,18 @@ import java.util.stream.Stream;
  */
 record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
 
+    private static final Comparator<CandidateContainerStatus> ORDER = Comparator.comparing(
+                    CandidateContainerStatus::place)
+            .thenComparing(CandidateContainerStatus::kind)
+            .thenComparing(note -> note.id().toString());
+
     /** Returns the notes of all nodes. */
     List<CandidateContainerStatus> all() {
         return Stream.concat(
                         step.stored().notes().stream().filter(this::stays),
                         step.holders().flatMap(this::added))
                 .distinct()
-                .sorted(Comparator.comparing(CandidateContainerStatus::toString))
+                .sorted(ORDER)
                 .toList();
     }
 
@@ -31,7 +36,7 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
         }
         boolean holds = holder.id().covers(note.id());
         return switch (note.kind()) {
-            case RUNS -> false;
+            case RUNS, EMPTY -> false;
             case REFUSED -> !holds && !step.candidates().hasLeft(holder, note.id());
             case SERVED_TOO ->
                 (!holds || step.stored().isUnsure())
@@ -55,6 +60,7 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
         return switch (kind) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
+            case EMPTY -> own.exists() && holder.lacksData(own);
             case REFUSED -> own.runs() && step.candidates().isRival(holder, own) && isUnrecorded(holder, own);
             case SERVED_TOO ->
                 holder.state() == HolderRecord.State.HOLDS

@@ -13,6 +13,8 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  *
  * @param id has the node's present name, and the Compose project that runs the container
  * @param container Docker's name for it, by which its places go together; known only on its own node
+ * @param data what it keeps on its node; known only there
+ * @param notedEmpty true for another node's container of which that node says that it lacks the holder's data
  * @param ended when it stopped, or its node died
  */
 public record HolderCandidate(
@@ -20,6 +22,8 @@ public record HolderCandidate(
         ApplicationCopyId id,
         Presence presence,
         Optional<String> container,
+        OwnData data,
+        boolean notedEmpty,
         Optional<Instant> ended) {
 
     /** Times only choose the first holder of a place, and order the copies that stand by. */

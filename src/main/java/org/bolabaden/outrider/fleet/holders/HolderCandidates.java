@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -31,14 +32,19 @@ public record HolderCandidates(
     public static Map<ClaimedPlace, List<HolderCandidate>> grouped(
             Stream<HolderCandidate> all, Collection<HolderRecord> records) {
         List<HolderCandidate> sorted = all.sorted(HolderCandidate.OLDEST_FIRST).toList();
+        Map<String, List<HolderCandidate>> byHost = sorted.stream()
+                .collect(Collectors.groupingBy(one -> one.claim().host().text()));
+        Map<String, List<HolderRecord>> recordsByHost = records.stream()
+                .collect(Collectors.groupingBy(holder -> holder.place().host()));
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = new TreeMap<>();
         for (HolderCandidate candidate : sorted) {
-            Stream<ClaimedPlace> claimed = sorted.stream()
+            String host = candidate.claim().host().text();
+            Stream<ClaimedPlace> claimed = byHost.getOrDefault(host, List.of()).stream()
                     .filter(other -> (candidate.copyPolicy().isSingle()
                                     || other.copyPolicy().isSingle())
                             && candidate.hasRouter(other.place(), other.id()))
                     .map(HolderCandidate::place);
-            Stream<ClaimedPlace> recorded = records.stream()
+            Stream<ClaimedPlace> recorded = recordsByHost.getOrDefault(host, List.of()).stream()
                     .filter(holder -> holder.copyPolicy().isSingle() && holder.hasRouterOf(candidate))
                     .map(HolderRecord::place);
             Stream.concat(Stream.of(candidate.place()), Stream.concat(claimed, recorded))
@@ -109,7 +115,7 @@ public record HolderCandidates(
     }
 
     /**
-     * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is
+     * Returns who holds a place that has no record: the oldest container that says {@code single}, or else the oldest copy of a site with data. Without one it is
      * the choice of the releases without records: the oldest, or one that was started after that one's application had
      * ended.
      */
@@ -124,8 +130,13 @@ public record HolderCandidates(
                 .filter(candidate -> candidate.isOf(oldest.id().application()))
                 .toList();
         return Stream.of(
+                        existing.stream().filter(candidate -> candidate.copyPolicy() == CopyPolicy.SINGLE),
                         existing.stream()
-                                .filter(candidate -> candidate.copyPolicy().isSingle()),
+                                .filter(candidate -> !place.isPort()
+                                        && existing.stream()
+                                                .anyMatch(other -> other.copyPolicy() == CopyPolicy.OWN_DATA
+                                                        && candidate.isOf(
+                                                                other.id().application()))),
                         existing.stream()
                                 .filter(candidate ->
                                         candidate.lives() && copies.stream().allMatch(candidate::beganAfter)),

@@ -27,6 +27,9 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
     }
 
     private Optional<Cause> refused(HolderCandidate candidate) {
+        if (step.onlyEmptyCopy(holder).equals(Optional.of(candidate))) {
+            return Optional.of(empty(candidate));
+        }
         if (candidates().noneMatch(other -> other.exists() && !step.refuses(holder, other))) {
             return Optional.of(down(candidate));
         }
@@ -70,12 +73,24 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                                 + " a different rule from that of " + holder.id()));
     }
 
+    private Cause empty(HolderCandidate candidate) {
+        return Cause.ofOutage(
+                CauseKind.SECOND_COPY,
+                name() + " " + candidate.node(),
+                name() + " is down: the container on " + candidate.node() + " lacks its data",
+                text().whyEmpty(),
+                "Start it with the earlier volume. Or restore the data into the new one, or accept it as it is, and run "
+                        + text().forget() + ".",
+                since,
+                List.of(name()));
+    }
+
     private Cause down(HolderCandidate candidate) {
         return Cause.ofOutage(
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 name() + " is down: the copy on " + candidate.node() + " is denied traffic",
-                text().description(),
+                text().description() + text().byMounts(),
                 "If " + candidate.id() + " has the data, remove any other copy"
                         + (step.canBeForgotten(holder) ? " and run " + text().forget() : "")
                         + ". If not, remove it and start " + holder.id() + ".",
@@ -88,7 +103,7 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 CauseKind.TWO_COPIES,
                 name(),
                 "two copies of " + name() + " have served clients",
-                candidate.id() + " " + how,
+                candidate.id() + " " + how + text().byMounts(),
                 "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
                         + ", also run " + text().forget() + ".",
                 since,

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param copyPolicy the word in the holder's labels
  * @param refused the holder's rivals, which do not follow it when it is removed
  * @param names what the holder is called
+ * @param data where the holder keeps its data, as far as its node has recorded that
  */
 public record HolderRecord(
         ClaimedPlace place,
@@ -32,13 +33,18 @@ public record HolderRecord(
         State state,
         Set<ApplicationCopyId> refused,
         Names names,
+        OwnData data,
         InTurn turn) {
     private static final Comparator<HolderRecord> BY_TERM = Comparator.comparingLong(HolderRecord::term)
             .thenComparing(holder -> holder.state != State.FORGOTTEN)
             .thenComparing(HolderRecord::node, Comparator.reverseOrder());
     private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(HolderRecord::revision)
+            // A node of 0.7.0 repeats a record without its data, and calls it single.
+            .thenComparing(holder -> !holder.data.isEmpty())
+            .thenComparing(holder -> holder.copyPolicy == CopyPolicy.OWN_DATA)
             .thenComparing(HolderRecord::state, Comparator.reverseOrder())
-            .thenComparing(holder -> holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused());
+            .thenComparing(holder ->
+                    holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused() + holder.data);
 
     /** How firmly the place is held. */
     public enum State implements LowerCaseEnum {
@@ -77,7 +83,16 @@ public record HolderRecord(
 
     static HolderRecord first(ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copyPolicy, State state) {
         return new HolderRecord(
-                place, term, 0, id, copyPolicy, state, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
+                place,
+                term,
+                0,
+                id,
+                copyPolicy,
+                state,
+                Set.of(),
+                new Names("", ""),
+                OwnData.NONE,
+                new InTurn(id.node(), 0));
     }
 
     public NodeName node() {
@@ -116,7 +131,15 @@ public record HolderRecord(
                 && (place.isPort()
                         ? candidate.isOf(id.application())
                         : (!copyPolicy.isSingle()
-                                || id.application().hasProjectOf(candidate.id().application())));
+                                || id.application().hasProjectOf(candidate.id().application())))
+                && !lacksData(candidate);
+    }
+
+    /** Returns true if the container has an empty or unrelated volume where the holder has had its data. */
+    boolean lacksData(HolderCandidate candidate) {
+        return copyPolicy.isSingle()
+                && candidate.copyPolicy().isSingle()
+                && (candidate.notedEmpty() || data.missingIn(candidate.data()).isPresent());
     }
 
     boolean hasRouterOf(HolderCandidate candidate) {
@@ -125,7 +148,7 @@ public record HolderRecord(
 
     /** Returns the same record for another rule of the holder's router. */
     HolderRecord at(ClaimedPlace other) {
-        return new HolderRecord(other, term, revision, id, copyPolicy, state, refused, names, turn);
+        return new HolderRecord(other, term, revision, id, copyPolicy, state, refused, names, data, turn);
     }
 
     /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
@@ -162,7 +185,7 @@ public record HolderRecord(
     }
 
     private HolderRecord with(InTurn next) {
-        return new HolderRecord(place, term, revision, id, copyPolicy, state, refused, names, next);
+        return new HolderRecord(place, term, revision, id, copyPolicy, state, refused, names, data, next);
     }
 
     HolderRecord passingTurnTo(NodeName next) {
@@ -176,23 +199,32 @@ public record HolderRecord(
                 own.copyPolicy(),
                 State.HOLDS,
                 rivals,
-                new Names(name, own.container().orElse(names.container())));
+                new Names(name, own.container().orElse(names.container())),
+                own.data().isEmpty() && own.copyPolicy().isSingle()
+                        ? data
+                        : own.data().recorded());
     }
 
     HolderRecord refusing(Set<ApplicationCopyId> rivals, boolean removed) {
-        return revised(id, copyPolicy, removed ? State.REMOVED : state, rivals, names);
+        return revised(id, copyPolicy, removed ? State.REMOVED : state, rivals, names, data);
     }
 
     private HolderRecord revised(
-            ApplicationCopyId who, CopyPolicy copyPolicy, State next, Set<ApplicationCopyId> others, Names name) {
-        return equals(new HolderRecord(place, term, revision, who, copyPolicy, next, others, name, turn))
+            ApplicationCopyId who,
+            CopyPolicy copyPolicy,
+            State next,
+            Set<ApplicationCopyId> others,
+            Names name,
+            OwnData own) {
+        return equals(new HolderRecord(place, term, revision, who, copyPolicy, next, others, name, own, turn))
                 ? this
-                : new HolderRecord(place, term, revision + 1, who, copyPolicy, next, others, name, turn);
+                : new HolderRecord(place, term, revision + 1, who, copyPolicy, next, others, name, own, turn);
     }
 
     /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
     HolderRecord forgotten() {
-        return new HolderRecord(place, Math.max(term, 1) + 1, 0, id, copyPolicy, State.FORGOTTEN, refused, names, turn);
+        return new HolderRecord(
+                place, Math.max(term, 1) + 1, 0, id, copyPolicy, State.FORGOTTEN, refused, names, data, turn);
     }
 
     /** A holder that was not removed may come back with its old data, and is refused from now on. */
@@ -202,11 +234,20 @@ public record HolderRecord(
                 .filter(one -> !one.covers(next.id()))
                 .collect(Collectors.toSet());
         return new HolderRecord(
-                place, term + 1, 0, next.id(), next.copyPolicy(), State.HOLDS, rivals, names, new InTurn(inTurn, 0));
+                place,
+                term + 1,
+                0,
+                next.id(),
+                next.copyPolicy(),
+                State.HOLDS,
+                rivals,
+                names,
+                next.data().recorded(),
+                new InTurn(inTurn, 0));
     }
 
     HolderRecord inNextTerm() {
-        return new HolderRecord(place, term + 1, 0, id, copyPolicy, state, refused, names, turn);
+        return new HolderRecord(place, term + 1, 0, id, copyPolicy, state, refused, names, data, turn);
     }
 
     /** Returns the same record with other names for its nodes. */
@@ -221,6 +262,7 @@ public record HolderRecord(
                 state,
                 refused.stream().map(one -> one.renamed(name)).collect(Collectors.toSet()),
                 names,
+                data,
                 new InTurn(name.apply(turn.node()), turn.count()));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
@@ -18,7 +19,8 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
  * <ol>
  *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
  *   <li>A copy that says {@code single} takes the place of a pool, whose record chose no data.
- *   <li>A container that was refused gets the place only by {@code outrider forget}.
+ *   <li>A container that was refused gets the place only by {@code outrider forget}. So does one that has an empty volume
+ *       where the holder has had its data.
  *   <li>While the node {@linkplain StoredHolders#waits waits} for newer records, no place gets a new holder.
  * </ol>
  *
@@ -40,7 +42,8 @@ record HolderRules(
      */
     Optional<HolderRecord> first(ClaimedPlace place, Map<ClaimedPlace, HolderRecord> known, boolean inherited) {
         return known.values().stream()
-                .filter(other -> other.isAgreed()
+                .filter(other -> other.place().host().equals(place.host())
+                        && other.isAgreed()
                         && other.copyPolicy().isSingle()
                         && candidates.at(place).anyMatch(other::hasRouterOf))
                 .max(Comparator.comparingLong(HolderRecord::term))
@@ -61,6 +64,7 @@ record HolderRules(
         return asked
                         || holder.equals(known.get(place))
                         || (early && !candidates.copyPolicy(holder).isSingle())
+                        || (candidates.copyPolicy(holder) == CopyPolicy.OWN_DATA && !stored.mayHaveMissedAHolder())
                 ? holder
                 : HolderRecord.first(place, 0, id, first.copyPolicy(), HolderRecord.State.UNDECIDED);
     }
@@ -128,7 +132,8 @@ record HolderRules(
         Stream<ApplicationCopyId> present = candidates
                 .at(holder.place())
                 .filter(candidate -> candidate.hasRun() && candidates.isRival(holder, candidate))
-                .filter(candidate -> !outranks(candidate, holder))
+                .filter(candidate -> !outranks(candidate, holder)
+                        && !(holder.lacksData(candidate) && holder.id().covers(candidate.id())))
                 .filter(candidate -> !removed || !candidate.node().equals(holder.node()))
                 .map(HolderCandidate::id);
         Stream<ApplicationCopyId> earlier = holder.refused().stream()
@@ -147,7 +152,7 @@ record HolderRules(
     }
 
     private boolean outranks(HolderCandidate candidate, HolderRecord holder) {
-        return candidate.copyPolicy().isSingle()
+        return candidate.copyPolicy() == CopyPolicy.SINGLE
                 && holder.hasCopy(candidate)
                 && !holder.copyPolicy().takesTurns()
                 && holder.refused().stream().noneMatch(id -> id.covers(candidate.id()))
@@ -162,6 +167,7 @@ record HolderRules(
         return candidates
                 .at(holder.place())
                 .filter(candidate -> holder.hasEnded() && candidate.exists() && !holder.is(candidate))
+                .filter(candidate -> !holder.lacksData(candidate))
                 .filter(candidate -> !candidates.isRival(holder, candidate)
                         || (candidate.lives()
                                 && !wasRefused(holder, candidate)

@@ -143,11 +143,14 @@ public record HolderStep(
     }
 
     /**
-     * Rivals for a host that is not {@code single} are left to the rules for names, which know their access control and
-     * priorities.
+     * Rivals for a host that is not {@code single} are left to the rules for names, which know their access control and priorities. So is another application without data, such as a maintenance page, unless a label says {@code single}.
      */
     boolean refuses(HolderRecord holder, HolderCandidate candidate) {
-        if (candidates.copyPolicy(holder).isSingle()) {
+        CopyPolicy copyPolicy = candidates.copyPolicy(holder);
+        if (copyPolicy == CopyPolicy.OWN_DATA && !holder.place().isPort() && !holder.hasCopy(candidate)) {
+            return false;
+        }
+        if (copyPolicy.isSingle()) {
             return !holder.is(candidate)
                     || (!holder.isServed()
                             && (candidate.runs() || candidate.ended().isEmpty()));
@@ -162,13 +165,17 @@ public record HolderStep(
             return Optional.of(ServiceTurn.none(HolderText.WAITS));
         }
         if (copyPolicy.isSingle()) {
+            HolderText text = new HolderText(this, holder);
+            if (onlyEmptyCopy(holder).isPresent()) {
+                return Optional.of(ServiceTurn.none(text.whyEmpty()));
+            }
             return Optional.of(
                     holder.isServed()
                             ? new ServiceTurn(
                                     Optional.of(holder.node()),
-                                    "",
+                                    text.whyAlone(),
                                     !fleet.peers().isEmpty())
-                            : ServiceTurn.none(new HolderText(this, holder).description()));
+                            : ServiceTurn.none(text.description()));
         }
         if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
             return Optional.empty();
@@ -179,14 +186,28 @@ public record HolderStep(
                         : ServiceTurn.of(holder.turn().node()));
     }
 
+    /** Returns the running container that lacks the holder's data, if it has come in place of the holder. */
+    Optional<HolderCandidate> onlyEmptyCopy(HolderRecord holder) {
+        return candidates
+                .at(holder.place())
+                .filter(candidate -> candidate.lives() && holder.lacksData(candidate))
+                .filter(candidate -> holder.state() == HolderRecord.State.REMOVED
+                        || (holder.state() == HolderRecord.State.HOLDS
+                                && holder.id().covers(candidate.id())))
+                .filter(_ -> candidates.at(holder.place()).noneMatch(other -> other.runs() && holder.is(other)))
+                .findFirst();
+    }
+
     /**
      * Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old
      * copy by itself.
      */
     boolean mayBeReplaced(HolderRecord holder) {
-        return stored.waits()
-                && (holder.place().isByOwnLabel() || holder.node().equals(fleet.self()))
-                && candidates.copyPolicy(holder).isSingle();
+        CopyPolicy copyPolicy = candidates.copyPolicy(holder);
+        return (copyPolicy == CopyPolicy.OWN_DATA
+                        ? stored.mayHaveMissedAHolder()
+                        : stored.waits() && copyPolicy.isSingle())
+                && (holder.place().isByOwnLabel() || holder.node().equals(fleet.self()));
     }
 
     /**

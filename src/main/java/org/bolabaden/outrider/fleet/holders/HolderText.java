@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.fleet.holders;
 
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+
 /** Describes one holder for the operator. */
 record HolderText(HolderStep step, HolderRecord holder) {
     static final String OUTVOTED = "the unreachable nodes may have activated another copy";
@@ -48,10 +51,30 @@ record HolderText(HolderStep step, HolderRecord holder) {
         };
     }
 
+    /** Says why no other copy shares the holder's clients, and how to change that. */
+    String whyAlone() {
+        if (step.candidates().copyPolicy(holder) != CopyPolicy.OWN_DATA) {
+            return "the labels say outrider.copies=single";
+        }
+        return (holder.data().isEmpty()
+                        ? "a copy keeps data in a writable mount"
+                        : "the copy on " + holder.node() + " keeps its data in "
+                                + holder.data().description())
+                + "; label every copy outrider.copies=pool if they share their data or need none";
+    }
+
+    String whyEmpty() {
+        return holder.id() + " had its data in " + holder.data().description()
+                + ", and its successor has an empty or another volume there";
+    }
+
     String whyRefused(HolderCandidate candidate) {
+        if (step.onlyEmptyCopy(holder).equals(Optional.of(candidate))) {
+            return whyEmpty() + "; " + forget() + " gives it the clients";
+        }
         if (step.canBeForgotten(holder)) {
             return description() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
-                    + " moves its traffic to a waiting container";
+                    + " moves its traffic to a waiting container" + byMounts();
         }
         if (holder.state() != HolderRecord.State.HOLDS) {
             return description();
@@ -59,6 +82,11 @@ record HolderText(HolderStep step, HolderRecord holder) {
         return description()
                 + (holder.place().isPort() && !holder.hasCopy(candidate)
                         ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
-                        : ", and the labels say outrider.copies=single");
+                        : ", and " + whyAlone());
+    }
+
+    /** Returns a clause on the mount that has decided; empty if a label has. */
+    String byMounts() {
+        return step.candidates().copyPolicy(holder) == CopyPolicy.OWN_DATA ? "; " + whyAlone() : "";
     }
 }

@@ -153,6 +153,14 @@ public record StoredHolders(
         return waits || knowledge != Knowledge.INFORMED;
     }
 
+    /**
+     * Returns true while the node waits for the records that it has lost, or missed while it was off. A node that is
+     * new to the fleet, or whose Outrider alone has restarted, has served its containers until now.
+     */
+    boolean mayHaveMissedAHolder() {
+        return waits && knowledge != Knowledge.NEW;
+    }
+
     boolean hasHeardAPeer() {
         return knowledge == Knowledge.INFORMED || hasReturned();
     }

@@ -148,10 +148,10 @@ record ClaimResolutionSteps(
     }
 
     List<PassthroughService> passthroughServices(
-            PassthroughRouting passthrough, ConfigWithDiscoveredServices discovered) {
+            PassthroughRouting passthrough, ConfigWithDiscoveredServices discovered, HolderOutcome holders) {
         Supplier<PassthroughServices> named = () -> new PassthroughServices(PassthroughService.all(
-                passthrough.copies(), discovered.running().registry(), nodes.self()));
-        return steps.of(PassthroughServices.class, List.of(passthrough, discovered), named)
+                passthrough.copies(), discovered.running().registry(), nodes.self(), holders));
+        return steps.of(PassthroughServices.class, List.of(passthrough, discovered, holders), named)
                 .services();
     }
 

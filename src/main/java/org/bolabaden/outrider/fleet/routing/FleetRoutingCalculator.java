@@ -60,14 +60,16 @@ public final class FleetRoutingCalculator {
 
     private final FleetRoutingInput input;
     private final PreviousRoutingState previous;
+    private final FormerPools formerPools;
     private final Instant now;
     private final RoutingStepCache steps;
     private final RouterLabelSettings labels;
     private final Configuration configured;
     private final ConfiguredNodes configuredNodes;
 
-    private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous) {
+    private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous, FormerPools formerPools) {
         this.input = input;
+        this.formerPools = formerPools;
         this.previous = previous;
         this.now = input.now();
         this.steps = new RoutingStepCache(previous.results);
@@ -98,7 +100,11 @@ public final class FleetRoutingCalculator {
             return new RoutingDecision(
                     input.configured(), planned, LocalRoutingReport.NONE, Optional.empty(), previous);
         }
-        return new FleetRoutingCalculator(input, previous).decide();
+        FormerPools pools = previous.formerPools.after(
+                previous.routes,
+                ConfiguredNodes.of(input.configured()).self(),
+                input.own().docker());
+        return new FleetRoutingCalculator(input.withContainers(pools::appliedTo), previous, pools).decide();
     }
 
     /** Until Docker has answered, the labels that an earlier process knew count. */
@@ -141,7 +147,8 @@ public final class FleetRoutingCalculator {
                 resolution.passthrough(classifier, ranked.all(), owners, labelled, choices, holderOutcome);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
-        List<PassthroughService> passthroughServices = resolution.passthroughServices(passthrough, discovered);
+        List<PassthroughService> passthroughServices =
+                resolution.passthroughServices(passthrough, discovered, holderOutcome);
         GoneServicesResult gone =
                 resolution.gone(claims, discovered, owners, labelled, passthroughServices, notes, holderOutcome);
         RoutingDecisionAssembler assembler = new RoutingDecisionAssembler(input, configured, configuredNodes, steps);
@@ -152,7 +159,8 @@ public final class FleetRoutingCalculator {
                 () -> labelled.beside(discovered, gone.notes()));
         UndeclaredPoolWarnings pools =
                 steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
-        SavedRouting saved = assembler.saved(holders.stored(), ranked.all(), report, labelled, pools, gone.notes());
+        SavedRouting saved =
+                assembler.saved(holders.stored(), ranked.all(), report, labelled, pools, formerPools, gone.notes());
         PlannedRouting planned = new PlannedRouting(
                 assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
                 passthroughServices,
@@ -168,6 +176,7 @@ public final class FleetRoutingCalculator {
                 moves,
                 labelled.known().ports(),
                 pools,
+                formerPools,
                 previous.faults.after(assembler.labelFaults(choices), now),
                 Optional.of(discovered),
                 steps.kept(),

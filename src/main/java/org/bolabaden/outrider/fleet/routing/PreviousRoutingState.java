@@ -26,6 +26,7 @@ public final class PreviousRoutingState {
     final NodeMoves moves;
     final Set<Integer> ports;
     final UndeclaredPoolWarnings pools;
+    final FormerPools formerPools;
     final PendingLabelErrors faults;
     final Optional<ConfigWithDiscoveredServices> state;
     final RoutingStepCache.Kept results;
@@ -39,6 +40,7 @@ public final class PreviousRoutingState {
             NodeMoves moves,
             Set<Integer> ports,
             UndeclaredPoolWarnings pools,
+            FormerPools formerPools,
             PendingLabelErrors faults,
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
@@ -50,6 +52,7 @@ public final class PreviousRoutingState {
         this.moves = moves;
         this.ports = ports;
         this.pools = pools;
+        this.formerPools = formerPools;
         this.faults = faults;
         this.state = state;
         this.results = results;
@@ -73,6 +76,7 @@ public final class PreviousRoutingState {
                 NodeMoves.NONE,
                 saved.containers().ports(),
                 new UndeclaredPoolWarnings(saved.owners().pools()),
+                FormerPools.restored(saved.owners().formerPools(), routes, nodes.self()),
                 PendingLabelErrors.NONE,
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
@@ -83,7 +87,18 @@ public final class PreviousRoutingState {
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
     public PreviousRoutingState withoutResults() {
         return new PreviousRoutingState(
-                labels, own, routes, moves, ports, pools, faults, state, RoutingStepCache.Kept.NONE, gone, holders);
+                labels,
+                own,
+                routes,
+                moves,
+                ports,
+                pools,
+                formerPools,
+                faults,
+                state,
+                RoutingStepCache.Kept.NONE,
+                gone,
+                holders);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -112,6 +127,7 @@ public final class PreviousRoutingState {
                 moves,
                 ports,
                 pools,
+                formerPools,
                 faults,
                 state,
                 results,

@@ -83,9 +83,13 @@ record RoutingDecisionAssembler(
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
             UndeclaredPoolWarnings pools,
+            FormerPools formerPools,
             GoneNotes gone) {
-        OwnersFile owners =
-                new OwnersFile(Optional.of(nodes.self()), input.connectivity().dead(), pools.reportedAt());
+        OwnersFile owners = new OwnersFile(
+                Optional.of(nodes.self()),
+                input.connectivity().dead(),
+                pools.reportedAt(),
+                Optional.of(formerPools.ids()));
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
         report.routes().ifPresent(own -> routes.put(nodes.self(), own));
         return new SavedRouting(

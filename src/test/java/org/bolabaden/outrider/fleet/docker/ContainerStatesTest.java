@@ -98,13 +98,14 @@ class ContainerStatesTest {
         ContainerStates stopped = readAgain(listed("web", "exited", "Exited (0) now", RULE), last);
         ContainerStates replaced = readAgain(listed("web", "running", "Up 1 second", renamed), last);
 
-        assertThat(stopped.requesters().getFirst().state().kind()).isEqualTo(ContainerState.Kind.STOPPED);
+        assertThat(stopped.requesters().all().getFirst().state().kind()).isEqualTo(ContainerState.Kind.STOPPED);
         assertThat(replaced.ofRouter("Shop@docker", "store.example.org")).isPresent();
         assertThat(replaced.ofRouter("Shop@docker", "shop.example.org")).isEmpty();
     }
 
     private static ContainerStates readAgain(String container, KeyedMemoizer<String, ContainerStates.Requester> last)
             throws IOException {
-        return ContainerStates.read(json("[" + container + "]"), _ -> MissingNode.getInstance(), _ -> false, last);
+        JsonNode list = json("[" + container + "]");
+        return ContainerStates.read(list, SimulatedDocker.data(list), _ -> MissingNode.getInstance(), _ -> false, last);
     }
 }

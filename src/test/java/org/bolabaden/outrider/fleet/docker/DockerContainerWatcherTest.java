@@ -79,7 +79,8 @@ class DockerContainerWatcherTest {
         docker.tell("{\"Action\":\"kill\",\"Actor\":{\"Attributes\":{\"name\":\"cache\",\"signal\":\"15\"}}}");
 
         await().until(() -> present().isEmpty());
-        assertThat(docker.asked()).containsOnly("GET /_ping", "GET /v1.51/events", "GET /v1.51/containers/json");
+        assertThat(docker.asked())
+                .containsOnly("GET /_ping", "GET /v1.51/events", "GET /v1.51/containers/json", "GET /v1.51/volumes");
     }
 
     @ParameterizedTest

@@ -10,6 +10,10 @@ public final class SimulatedDocker {
 
     private SimulatedDocker() {}
 
+    static ContainerData data(JsonNode all) {
+        return new ContainerData(all, DockerVolumes.of(MissingNode.getInstance()));
+    }
+
     /** Returns what {@link DockerContainerWatcher} makes of a list of containers. */
     public static LocalPublishedServices seen(List<Container> running) {
         return OutriderLabels.read(running);

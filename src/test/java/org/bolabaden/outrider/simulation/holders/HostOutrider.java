@@ -107,6 +107,7 @@ final class HostOutrider {
                 one.state(),
                 Set.of(),
                 one.names(),
+                one.data(),
                 one.turn()));
         return new StoredHolders(
                 stored.knowledge(), stored.waits(), all, List.of(), stored.ranks(), stored.addresses());

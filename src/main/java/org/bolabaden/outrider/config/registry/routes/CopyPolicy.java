@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How traffic is spread over the copies of a container on several nodes, according to its labels. Later constants are
+ * How traffic is spread over the copies of a container on several nodes, according to its labels and mounts. Later constants are
  * stricter.
  */
 public enum CopyPolicy {
-    /** The labels do not say how to use the copies. They form a pool, and the operator is told so. */
+    /** The labels do not say how to use the copies, which have no data. They form a pool, and the operator is told so. */
     UNSAID,
     /**
      * Each node with a copy serves its clients from that copy while it keeps up. Otherwise all copies share them.
@@ -17,6 +17,8 @@ public enum CopyPolicy {
     POOL,
     /** All nodes send their clients to the same copy, and to the next one while that is down. */
     ONE_AT_A_TIME,
+    /** The labels say nothing, and the container keeps data on its node. That counts as {@link #SINGLE}. */
+    OWN_DATA,
     /** All nodes send their clients to the holder, and no other copy ever stands in. */
     SINGLE,
     /** Other nodes send no requests to this copy. */
@@ -34,7 +36,7 @@ public enum CopyPolicy {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns true if the labels have a word for the copies. */
+    /** Returns true if the labels or the mounts say what the copies are. */
     public boolean isSaid() {
         return this != UNSAID;
     }
@@ -46,7 +48,7 @@ public enum CopyPolicy {
 
     /** Returns true if every copy but the holder is refused. */
     public boolean isSingle() {
-        return this == SINGLE;
+        return this == SINGLE || this == OWN_DATA;
     }
 
     /** Returns true if the next copy gets the clients while the first cannot serve. */
@@ -76,7 +78,12 @@ public enum CopyPolicy {
         if (word.isEmpty()) {
             return UNSAID;
         }
-        return of(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
+        return stored(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
+    }
+
+    /** Reads a word that Outrider has written. Returns empty if it is unknown. */
+    public static Optional<CopyPolicy> stored(String word) {
+        return word.equals(OWN_DATA.word()) ? Optional.of(OWN_DATA) : of(word);
     }
 
     /** Parses the value of a label. Returns empty if the value is unknown. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -18,17 +19,18 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
- * One router's setting holds for all routers of its hosts. Pure.
+ * One router's label holds for all routers of its hosts, but a container's mounts hold only for its own. Pure.
  *
  * @param policies the strictest setting of each host that has one
  * @param kept why a host is not shared with other nodes
+ * @param withData the routers that lead to a container with data and no label, and their hosts
  */
-record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept) {
+record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Set<String> withData) {
     static final String KEPT_BY_LABEL =
             "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
 
     static CopyLabels of(TraefikConfig config, DiscoveryRules rules) {
-        CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>());
+        CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>(), new HashSet<>());
         boolean anySets = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         RouterChainResolver chains = new RouterChainResolver(config);
@@ -36,6 +38,7 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept) {
             CopyPolicy labelled = rules.labelled().getOrDefault(router.shortName(), CopyPolicy.UNSAID);
             Set<String> hosts = hosts(router, rules);
             labels.put(hosts, labelled);
+            labels.noteData(router, hosts, rules);
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
@@ -53,6 +56,7 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept) {
                                 .ifPresent(setting -> labels.take(router, hosts, setting)));
             }
         }
+        config.tcp().routers().values().forEach(router -> labels.noteData(router, hosts(router, rules), rules));
         rules.labelled().forEach((host, labelled) -> {
             labels.put(Set.of(host), labelled);
             // A name is kept by an entry among the rules' names. For a pattern that would keep all names below it too.
@@ -63,8 +67,28 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept) {
         return labels;
     }
 
+    /** Returns the setting for all connections to the host, as they are passed through. */
     CopyPolicy ofHost(String host) {
-        return policies.getOrDefault(host, CopyPolicy.UNSAID);
+        return of(host, withData.contains(host));
+    }
+
+    CopyPolicy ofRouter(Router router, String host) {
+        return of(host, withData.contains(CopySettingKeys.ofRouter(router.shortName())));
+    }
+
+    private CopyPolicy of(String host, boolean hasData) {
+        return policies.getOrDefault(host, CopyPolicy.UNSAID)
+                .stricter(hasData ? CopyPolicy.OWN_DATA : CopyPolicy.UNSAID);
+    }
+
+    private void noteData(Router router, Set<String> hosts, DiscoveryRules rules) {
+        String key = CopySettingKeys.ofRouter(router.shortName());
+        CopyPolicy ofService =
+                rules.labelled().getOrDefault(CopySettingKeys.ofService(router.service()), CopyPolicy.UNSAID);
+        if (rules.labelled().getOrDefault(key, ofService) == CopyPolicy.OWN_DATA) {
+            withData.add(key);
+            withData.addAll(hosts);
+        }
     }
 
     /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
@@ -80,6 +104,8 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept) {
         } else if (copies.get().staysAtHome()) {
             keep(hosts, label + ": " + CopyPolicy.THIS_NODE_ONLY.word());
         } else {
+            withData.remove(CopySettingKeys.ofRouter(router.shortName()));
+            withData.removeAll(hosts);
             put(hosts, copies.get());
         }
     }

@@ -250,7 +250,7 @@ final class NodeRouteCollector {
                 Map.of(entryPoint.scheme(), ownerRouter),
                 now,
                 Optional.empty(),
-                reasons.copyLabels().ofHost(host.text()));
+                reasons.copyLabels().ofRouter(router, host.text()));
         shared.merge(host + " " + route.rule(), route, NodeRouteCollector::both);
         // The response for a made-up name may be the application's own 502, so a pattern's container is judged by its
         // ports.
@@ -301,7 +301,8 @@ final class NodeRouteCollector {
         Comparator<NodeRoute> leading = Comparator.comparing(NodeRoute::mainScheme)
                 .thenComparing(route ->
                         -route.variant(route.mainScheme()).orElseThrow().priority());
-        NodeRoute first = leading.compare(one, other) <= 0 ? one : other;
+        NodeRoute first = (leading.compare(one, other) <= 0 ? one : other)
+                .with(one.copyPolicy().stricter(other.copyPolicy()));
         Optional<OwnerRouter> plain = Stream.of(one, other)
                 .flatMap(route -> route.variant(EntryPointScheme.HTTP).stream())
                 .max(Comparator.comparingInt(OwnerRouter::priority));

@@ -183,7 +183,7 @@ record PassthroughDecision(
                 .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
                         .map(turn -> turn.node()
                                 .map(node -> "the active copy on " + node + " is not serving this host name now")
-                                .orElse(turn.whyNone())));
+                                .orElse(turn.reason())));
     }
 
     private Optional<String> refusal(PassthroughEntryPoint entryPoint) {

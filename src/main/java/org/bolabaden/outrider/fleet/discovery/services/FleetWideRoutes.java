@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,7 +53,8 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
             ClaimedHost host = copies.getFirst().host();
             ServiceName name = name(routeOf(oldest(copies), routesByClaim), taken);
             taken.add(name);
-            CopyPolicy copyPolicy = Objects.requireNonNull(copyPolicies.get(host));
+            CopyPolicy copyPolicy = CopyPolicy.strictest(copies.stream().map(RouteClaim::copyPolicy))
+                    .stricter(copyPolicies.getOrDefault(host, CopyPolicy.UNSAID));
             routes.add(new FleetWideRoute(
                     name,
                     byNode(copies, routesByClaim, copyPolicy.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
@@ -70,11 +70,12 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
         return new FleetWideRoutes(List.copyOf(routes), ownership.refused());
     }
 
-    /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
+    /** Returns each host's label for copies. The strictest label of any owner holds for all routes of the host. */
     private static Map<ClaimedHost, CopyPolicy> copyPolicies(HostNameOwnership ownership) {
         Map<ClaimedHost, CopyPolicy> copyPolicies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
+                .filter(claim -> claim.copyPolicy() != CopyPolicy.OWN_DATA)
                 .forEach(claim -> copyPolicies.merge(claim.host(), claim.copyPolicy(), CopyPolicy::stricter));
         return copyPolicies;
     }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,8 +18,10 @@ import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
+import org.bolabaden.outrider.fleet.holders.DataMount;
 import org.bolabaden.outrider.fleet.holders.HolderRecord;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -37,6 +41,7 @@ public record RouteHolderElectionReportJson(
         Optional<Boolean> unsure)
         implements JsonRecord {
     private static final int MAX = 20_000;
+    private static final int MAX_MOUNTS = 100;
     private static final int MAX_TEXT = 600;
     // A counter at the end of the range would overflow at its next change.
     private static final long HIGHEST_COUNT = 1L << 52;
@@ -65,6 +70,23 @@ public record RouteHolderElectionReportJson(
         }
     }
 
+    record MountJson(
+            String kind,
+            String source,
+            String path,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String service,
+            Optional<Instant> madeEmpty)
+            implements SkipIfInvalidRecord {
+        static MountJson of(DataMount mount) {
+            return new MountJson(mount.kind().word(), mount.source(), mount.path(), mount.service(), mount.madeEmpty());
+        }
+
+        Stream<DataMount> read() {
+            return LowerCaseEnum.of(DataMount.Kind.values(), kind).stream()
+                    .map(known -> new DataMount(known, line(source), line(path), line(service), madeEmpty));
+        }
+    }
+
     record HeldPlace(
             PlaceJson place,
             long term,
@@ -75,6 +97,7 @@ public record RouteHolderElectionReportJson(
             List<CopyIdJson> waiting,
             String service,
             String container,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MountJson> data,
             String turn,
             long turns)
             implements SkipIfInvalidRecord {
@@ -89,6 +112,7 @@ public record RouteHolderElectionReportJson(
                     one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
                     one.names().container(),
+                    one.data().mounts().stream().map(MountJson::of).toList(),
                     one.turn().node().value(),
                     one.turn().count());
         }
@@ -112,6 +136,12 @@ public record RouteHolderElectionReportJson(
                                             .orElse(HolderRecord.State.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
                                     new HolderRecord.Names(line(service), line(container)),
+                                    new OwnData(
+                                            data.stream()
+                                                    .limit(MAX_MOUNTS)
+                                                    .flatMap(MountJson::read)
+                                                    .toList(),
+                                            Set.of()),
                                     new HolderRecord.InTurn(new NodeName(turn), turns)));
         }
     }

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
 import org.bolabaden.outrider.fleet.holders.HolderCandidate;
 import org.bolabaden.outrider.fleet.holders.HolderCandidates;
 import org.bolabaden.outrider.fleet.holders.HolderStep;
+import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
@@ -56,14 +57,15 @@ public record HolderCandidateCollector(
                 .filter(claim -> claim.copyPolicy().takesTurns())
                 .forEach(claim -> hosts.add(claim.host().text()));
         HostNameOwnershipRules rules = new HostNameOwnershipRules(registry, nodes);
+        Map<ClaimedPlace, List<CandidateContainerStatus>> notes =
+                known.notes().stream().collect(Collectors.groupingBy(CandidateContainerStatus::place));
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = HolderCandidates.grouped(
                 claiming.stream()
                         .filter(claim -> !claim.hasHost()
                                 || (hosts.contains(claim.host().text())
                                         && rules.whyNot(claim.host().text(), claim.node())
                                                 .isEmpty()))
-                        .flatMap(claim ->
-                                applications(claim, known.notes()).map(application -> candidate(claim, application))),
+                        .flatMap(claim -> candidates(claim, notes.getOrDefault(claim.place(), List.of()))),
                 known.holders().values());
         return new HolderCandidates(
                 byPlace,
@@ -94,6 +96,10 @@ public record HolderCandidateCollector(
                                 && other.id().equals(claim.id()));
     }
 
+    private Stream<HolderCandidate> candidates(RouteClaim claim, List<CandidateContainerStatus> notes) {
+        return applications(claim, notes).map(application -> candidate(claim, application, notes));
+    }
+
     /** Returns the claim's application once for each Compose project that runs it on that node. */
     private Stream<ApplicationId> applications(RouteClaim claim, List<CandidateContainerStatus> notes) {
         ClaimedPlace place = claim.place();
@@ -106,7 +112,6 @@ public record HolderCandidateCollector(
                 .map(states -> states.running(place, application))
                 .orElseGet(() -> notes.stream()
                         .filter(note -> note.kind() == CandidateContainerStatus.Kind.RUNS
-                                && note.place().equals(place)
                                 && note.id().node().equals(node))
                         .map(note -> note.id().application())
                         .filter(noted -> noted.name().equals(application.name()))
@@ -114,7 +119,8 @@ public record HolderCandidateCollector(
         return running.isEmpty() ? Stream.of(application) : running.stream();
     }
 
-    private HolderCandidate candidate(RouteClaim claim, ApplicationId application) {
+    private HolderCandidate candidate(
+            RouteClaim claim, ApplicationId application, List<CandidateContainerStatus> notes) {
         RouteClaimKey key = RouteClaimKey.of(claim);
         NodeName node = nodes.present(claim.node());
         Optional<GoneNote> note =
@@ -131,11 +137,14 @@ public record HolderCandidateCollector(
                 ? HolderCandidate.Presence.CREATED
                 : HolderCandidate.Presence.STOPPED;
         HolderCandidate.Presence presence = stopped.isPresent() ? idle : HolderCandidate.Presence.RUNS;
+        ApplicationCopyId id = new ApplicationCopyId(node, application);
         return new HolderCandidate(
                 claim,
-                new ApplicationCopyId(node, application),
+                id,
                 over ? HolderCandidate.Presence.ENDED : presence,
                 own.flatMap(states -> states.of(claim.place(), application)).map(ContainerState::container),
+                own.map(states -> states.dataOf(claim.place(), application)).orElse(OwnData.NONE),
+                own.isEmpty() && notes.stream().anyMatch(one -> one.says(CandidateContainerStatus.Kind.EMPTY, id)),
                 ended);
     }
 

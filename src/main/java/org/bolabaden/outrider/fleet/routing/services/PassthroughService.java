@@ -11,12 +11,15 @@ import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -34,17 +37,22 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
      *
      * @param running the other services, whose names are taken
      */
-    public static List<PassthroughService> all(List<PassthroughCopies> names, Registry running, NodeName self) {
+    public static List<PassthroughService> all(
+            List<PassthroughCopies> names, Registry running, NodeName self, HolderOutcome holders) {
         return names.stream()
                 .flatMap(copies -> copies.name().serviceNames().stream()
                         .filter(name -> running.service(name).isEmpty())
                         .limit(1)
-                        .map(name -> of(name, copies, self, running.discovery().schedule())))
+                        .map(name -> of(name, copies, self, running.discovery().schedule(), holders)))
                 .toList();
     }
 
     private static PassthroughService of(
-            ServiceName name, PassthroughCopies copies, NodeName self, HealthCheckDefinition.Schedule schedule) {
+            ServiceName name,
+            PassthroughCopies copies,
+            NodeName self,
+            HealthCheckDefinition.Schedule schedule,
+            HolderOutcome holders) {
         int port = copies.name().port();
         List<Backend> backends = copies.all().stream()
                 .map(copy -> {
@@ -60,8 +68,11 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
                             new HealthCheckDefinition.Tcp(schedule));
                 })
                 .toList();
+        Optional<ServiceTurn> turn =
+                holders.at(ClaimedPlace.passthrough(copies.name().host(), port)).flatMap(HolderOutcome.Decision::turn);
         return new PassthroughService(
-                Service.ofContainers(name, RegistrySection.TCP, OptionalInt.of(port), backends, copies.copyPolicy()),
+                Service.ofContainers(name, RegistrySection.TCP, OptionalInt.of(port), backends, copies.copyPolicy())
+                        .with(copies.copyPolicy(), turn, backends),
                 copies);
     }
 

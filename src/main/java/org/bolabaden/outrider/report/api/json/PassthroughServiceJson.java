@@ -44,7 +44,8 @@ final class PassthroughServiceJson {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                ServiceJson.whySingle(service));
     }
 
     /** Returns the copies as the status page shows them. */

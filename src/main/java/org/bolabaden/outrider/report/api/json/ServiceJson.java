@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.FollowedServer;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -43,6 +44,7 @@ public final class ServiceJson {
      * @param traffic its traffic in the last minute on this node; absent if no proxy reports it
      * @param fromContainers how a container on this node reaches it; absent unless it is a tcp service
      * @param actions what Outrider does to its backend in a hand-written haproxy.cfg; absent if it has none there
+     * @param single the label or the mount for which only one copy gets clients; absent if another may
      */
     public record Service(
             String name,
@@ -61,7 +63,8 @@ public final class ServiceJson {
             Optional<DiscoveredRoutesJson.Route> discovered,
             Optional<Traffic> traffic,
             Optional<ContainerAccess> fromContainers,
-            Optional<Actions> actions) {}
+            Optional<Actions> actions,
+            Optional<String> single) {}
 
     /**
      * What Outrider does to a backend of a hand-written haproxy.cfg.
@@ -289,7 +292,15 @@ public final class ServiceJson {
                 DiscoveredRoutesJson.route(service),
                 history.flatMap(past -> past.traffic(service.name().value())),
                 fromContainers,
-                actions);
+                actions,
+                whySingle(service));
+    }
+
+    static Optional<String> whySingle(org.bolabaden.outrider.config.registry.Service service) {
+        return service.turn()
+                .filter(turn -> turn.node().isPresent())
+                .map(ServiceTurn::reason)
+                .filter(reason -> !reason.isEmpty());
     }
 
     private static Backend backend(

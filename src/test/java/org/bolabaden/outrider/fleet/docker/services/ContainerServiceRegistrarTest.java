@@ -24,6 +24,7 @@ import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,7 +248,8 @@ class ContainerServiceRegistrarTest {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Container.Health.RESTARTING);
+                Container.Health.RESTARTING,
+                OwnData.NONE);
 
         assertThat(OutriderLabels.read(List.of(restarting)).notReached()).isEmpty();
     }

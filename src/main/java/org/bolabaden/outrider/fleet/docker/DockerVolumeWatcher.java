@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Keeps the {@link DockerVolumes} up to date, and those that began empty in {@code volumes.json} of the state
+ * directory. Docker is asked only when a volume comes. Not thread-safe.
+ */
+final class DockerVolumeWatcher {
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "volumes");
+
+    private final Path file;
+    private final FailureReportingStateWriter writer;
+    private final DockerVolumes volumes;
+    private Map<String, Instant> written;
+    private boolean outdated = true;
+
+    @RegisterForReflection
+    private record Stored(Map<String, Instant> madeEmpty) implements JsonRecord {}
+
+    DockerVolumeWatcher(Path stateDirectory, EventSink events) {
+        this.file = stateDirectory.resolve("volumes.json");
+        this.writer = new FailureReportingStateWriter(
+                events, "after a restart, a volume that was made anew would be taken for the earlier one");
+        this.written = FILE.readIfIntact(file, Stored::madeEmpty).orElse(Map.of());
+        this.volumes = new DockerVolumes(written);
+    }
+
+    /** Records that events may have been missed. */
+    void lostDocker() {
+        outdated = true;
+    }
+
+    /**
+     * Takes an event of a volume.
+     *
+     * @param list asks Docker for its volumes
+     */
+    void onEvent(JsonNode event, Supplier<JsonNode> list, Instant now) {
+        String name = event.at("/Actor/ID").asText();
+        JsonNode attributes = event.at("/Actor/Attributes");
+        switch (event.path("Action").asText()) {
+            case "create" -> {
+                if (!volumes.knows(name)) {
+                    volumes.listed(list.get(), now);
+                }
+            }
+            case "mount" -> {
+                if (attributes.path("read/write").asBoolean(true)) {
+                    volumes.mounted(name, attributes.path("container").asText());
+                }
+            }
+            case "destroy" -> volumes.destroyed(name);
+            default -> {}
+        }
+    }
+
+    /** Returns the data of the containers in Docker's list of all. */
+    ContainerData dataOf(JsonNode containers, Supplier<JsonNode> list, Instant now) {
+        if (outdated || volumes.isOutdatedFor(containers)) {
+            volumes.listed(list.get(), now);
+            outdated = false;
+        }
+        volumes.usedBy(containers, now);
+        Map<String, Instant> next = volumes.madeEmpty();
+        if (!next.equals(written) || writer.isBehind()) {
+            writer.write(() -> FILE.write(file, new Stored(new TreeMap<>(next))));
+            written = next;
+        }
+        return new ContainerData(containers, volumes);
+    }
+}

@@ -1,0 +1,182 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.holders.DataMount;
+
+/**
+ * Follows this node's volumes: which of them are on its own disk, and which began empty. Not thread-safe.
+ *
+ * <p>Docker tells nothing of a volume's content, so its history decides. A volume <i>began empty</i> if an application
+ * ran with it within {@link #SAME_COMMAND} of its creation, as under {@code docker compose up}. It is <i>prepared</i> if
+ * it waited for longer, or once a helper container could write to it while no application ran with it. Of the volumes
+ * that were there before Outrider, neither is known.
+ *
+ * <p>A volume is new if the last list lacked it. Docker 20.10 sends {@code create} for existing volumes too, and its
+ * {@code CreatedAt} moves whenever a file is added.
+ */
+final class DockerVolumes {
+    private static final Duration SAME_COMMAND = Duration.ofSeconds(15);
+    private static final Pattern ANONYMOUS = Pattern.compile("\\p{XDigit}{64}");
+
+    /** The types of the local driver, and the names of other drivers, whose data is not on this node's disk. */
+    private static final Pattern ELSEWHERE =
+            Pattern.compile("(?i).*(nfs|cifs|smb|ceph|gluster|sshfs|rclone|juicefs|s3fs|davfs|lustre|tmpfs).*");
+
+    private final Map<String, Optional<DataMount.Kind>> kinds = new HashMap<>();
+    private final Map<String, Instant> madeEmpty;
+    private final Set<String> unused = new HashSet<>();
+    private final Set<String> prepared = new HashSet<>();
+    private final Map<String, Set<String>> mountedBy = new HashMap<>();
+    private Set<String> inUse = Set.of();
+    private boolean listedBefore;
+
+    /** Starts with the volumes that an earlier process saw begin empty. */
+    DockerVolumes(Map<String, Instant> madeEmpty) {
+        this.madeEmpty = new HashMap<>(madeEmpty);
+    }
+
+    /** Returns what one response of {@code GET /volumes} tells. */
+    static DockerVolumes of(JsonNode response) {
+        DockerVolumes volumes = new DockerVolumes(Map.of());
+        volumes.listed(response, Instant.EPOCH);
+        return volumes;
+    }
+
+    /** Returns the kind of a volume; empty if its data is not on this node's disk. One that is not listed is. */
+    Optional<DataMount.Kind> kindOf(String name) {
+        return kinds.getOrDefault(name, Optional.of(byName(name)));
+    }
+
+    Optional<Instant> madeEmpty(String name) {
+        return Optional.ofNullable(madeEmpty.get(name));
+    }
+
+    Map<String, Instant> madeEmpty() {
+        return Map.copyOf(madeEmpty);
+    }
+
+    boolean isPrepared(String name) {
+        return prepared.contains(name);
+    }
+
+    boolean knows(String name) {
+        return kinds.containsKey(name);
+    }
+
+    /** Returns true if Docker has to be asked for its volumes before this list of containers can be judged. */
+    boolean isOutdatedFor(JsonNode containers) {
+        return !containers.valueStream().flatMap(DockerVolumes::namesIn).allMatch(this::knows);
+    }
+
+    /** Takes the response of {@code GET /volumes}, which is a missing node if a proxy before the socket refuses it. */
+    void listed(JsonNode response, Instant now) {
+        if (!response.has("Volumes")) {
+            return;
+        }
+        Set<String> names = new HashSet<>();
+        for (JsonNode volume : response.path("Volumes")) {
+            String name = volume.path("Name").asText();
+            Optional<DataMount.Kind> kind = kind(name, volume);
+            if (listedBefore && !knows(name) && kind.equals(Optional.of(DataMount.Kind.VOLUME)) && isNew(volume, now)) {
+                madeEmpty.put(name, now);
+                unused.add(name);
+            }
+            kinds.put(name, kind);
+            names.add(name);
+        }
+        Stream.of(kinds.keySet(), madeEmpty.keySet(), unused, prepared).forEach(known -> known.retainAll(names));
+        listedBefore = true;
+    }
+
+    void destroyed(String name) {
+        Stream.of(kinds.keySet(), madeEmpty.keySet(), unused, prepared).forEach(known -> known.remove(name));
+    }
+
+    /** Records that a container has got the volume to write to. The next list of containers tells what it is. */
+    void mounted(String name, String containerId) {
+        if (!inUse.contains(name)) {
+            mountedBy.computeIfAbsent(name, _ -> new HashSet<>()).add(containerId);
+        }
+    }
+
+    /** Takes Docker's list of all containers. */
+    void usedBy(JsonNode containers, Instant now) {
+        // A volume that has been judged without Docker's word must not count as new later.
+        containers
+                .valueStream()
+                .flatMap(DockerVolumes::namesIn)
+                .forEach(name -> kinds.computeIfAbsent(name, this::kindOf));
+        Set<String> applications = new HashSet<>();
+        inUse = containers
+                .valueStream()
+                .filter(ContainerData::isApplication)
+                .peek(listed -> applications.add(listed.path("Id").asText()))
+                .filter(ContainerState::isRunning)
+                .flatMap(DockerVolumes::namesIn)
+                .collect(Collectors.toSet());
+        mountedBy.forEach((name, ids) -> {
+            if (!applications.containsAll(ids)) {
+                prepare(name);
+            }
+        });
+        mountedBy.clear();
+        Set.copyOf(unused).stream()
+                .filter(name -> madeEmpty(name).orElseThrow().plus(SAME_COMMAND).isBefore(now))
+                .forEach(this::prepare);
+        unused.removeAll(inUse);
+    }
+
+    private void prepare(String name) {
+        madeEmpty.remove(name);
+        unused.remove(name);
+        prepared.add(name);
+    }
+
+    private static Stream<String> namesIn(JsonNode container) {
+        return container
+                .path("Mounts")
+                .valueStream()
+                .filter(mount -> mount.path("Type").asText().equals("volume"))
+                .map(mount -> mount.path("Name").asText());
+    }
+
+    /** A volume with a {@code device} only names a directory or a disk, which may have had data before. */
+    private static Optional<DataMount.Kind> kind(String name, JsonNode volume) {
+        JsonNode options = volume.path("Options");
+        if (ELSEWHERE
+                .matcher(volume.path("Driver").asText() + " "
+                        + options.path("type").asText())
+                .matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(options.has("device") ? DataMount.Kind.BIND : byName(name));
+    }
+
+    private static DataMount.Kind byName(String name) {
+        return ANONYMOUS.matcher(name).matches() ? DataMount.Kind.ANONYMOUS : DataMount.Kind.VOLUME;
+    }
+
+    /** A volume that appears after Docker was away may be old. */
+    private static boolean isNew(JsonNode volume, Instant now) {
+        try {
+            return OffsetDateTime.parse(volume.path("CreatedAt").asText())
+                    .toInstant()
+                    .plus(SAME_COMMAND)
+                    .isAfter(now);
+        } catch (DateTimeParseException untold) {
+            return false;
+        }
+    }
+}
