@@ -17,12 +17,13 @@ API_VERSION = "1.47"
 
 @dataclass(frozen=True)
 class Container:
-    """A running container in the default bridge network, which exposes one port."""
+    """A running container in the default bridge network, which exposes one port and may mount one volume."""
 
     name: str
     address: str
     port: int
     labels: dict[str, str]
+    volume: str = ""
 
     def listed(self) -> dict[str, Any]:
         state = {"Names": [f"/{self.name}"], "Image": "application", "State": "running", "Status": "Up 2 days"}
@@ -33,7 +34,14 @@ class Container:
 
     def _common(self) -> dict[str, Any]:
         network = {"Networks": {"bridge": {"IPAddress": self.address}}, "Ports": {f"{self.port}/tcp": []}}
-        return {"Id": self.name, "HostConfig": {"NetworkMode": "bridge"}, "NetworkSettings": network}
+        mount = {"Type": "volume", "Name": self.volume, "Source": f"/var/lib/docker/volumes/{self.volume}/_data", "Driver": "local"}
+        mounts = [mount | {"Destination": "/data", "Mode": "rw", "RW": True}] if self.volume else []
+        return {"Id": self.name, "HostConfig": {"NetworkMode": "bridge"}, "NetworkSettings": network, "Mounts": mounts}
+
+
+def _new_volume(name: str) -> dict[str, Any]:
+    now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    return {"Name": name, "Driver": "local", "Options": None, "Labels": None, "Scope": "local", "CreatedAt": now}
 
 
 class Engine:
@@ -42,26 +50,38 @@ class Engine:
     def __init__(self, containers: list[Container]) -> None:
         self._containers = list(containers)
         self._inspected = {f"/containers/{one.name}/json": one.inspected() for one in containers}
-        self._subscribers: list[queue.SimpleQueue[bytes]] = []
+        self._volumes = [_new_volume(one.volume) for one in containers if one.volume]
+        self._subscribers: list[tuple[str, queue.SimpleQueue[bytes]]] = []
 
     def start(self, container: Container) -> None:
+        if container.volume:
+            self._volumes.append(_new_volume(container.volume))
+            self._tell("volume", "create", container.volume, {"driver": "local"})
+            self._tell("volume", "mount", container.volume, {"driver": "local", "container": container.name, "read/write": "true"})
         self._inspected[f"/containers/{container.name}/json"] = container.inspected()
         self._containers.append(container)
-        actor = {"ID": container.name, "Attributes": {"name": container.name}}
-        self.tell(json.dumps({"Type": "container", "Action": "start", "Actor": actor, "timeNano": time.time_ns()}).encode() + b"\n")
+        self._tell("container", "start", container.name, {"name": container.name})
 
-    def tell(self, event: bytes) -> None:
-        """Sends a line to all subscribers. An empty one ends their streams."""
-        for subscriber in self._subscribers:
-            subscriber.put(event)
+    def _tell(self, kind: str, action: str, actor: str, attributes: dict[str, str]) -> None:
+        """Sends the event to the subscribers whose filter names its type."""
+        event = {"Type": kind, "Action": action, "Actor": {"ID": actor, "Attributes": attributes}, "timeNano": time.time_ns()}
+        for request, subscriber in self._subscribers:
+            if kind in request:
+                subscriber.put(json.dumps(event).encode() + b"\n")
 
-    def subscribe(self) -> Iterator[bytes]:
+    def end_streams(self) -> None:
+        for _, subscriber in self._subscribers:
+            subscriber.put(b"")
+
+    def subscribe(self, request: str) -> Iterator[bytes]:
         events: queue.SimpleQueue[bytes] = queue.SimpleQueue()
-        self._subscribers.append(events)
+        self._subscribers.append((request, events))
         return iter(events.get, b"")
 
     def answer(self, path: str) -> Any:
         """Returns None for an unknown path."""
+        if path == "/volumes":
+            return {"Volumes": self._volumes}
         if path == "/containers/json":
             return [one.listed() for one in self._containers]
         return {"/_ping": "OK", "/version": {"ApiVersion": API_VERSION, "Version": "27.5.1"}}.get(path) or self._inspected.get(path)
@@ -78,7 +98,7 @@ def serving(socket: str, containers: list[Container]) -> Iterator[Engine]:
         def do_GET(self) -> None:
             path = re.sub(r"^/v[0-9.]+|\?.*", "", self.path)
             if path == "/events":
-                events = engine.subscribe()
+                events = engine.subscribe(self.path)
                 self._begin(200, "Transfer-Encoding", "chunked")
                 for event in events:
                     self.wfile.write(b"%x\r\n%s\r\n" % (len(event), event))
@@ -108,5 +128,5 @@ def serving(socket: str, containers: list[Container]) -> Iterator[Engine]:
         try:
             yield engine
         finally:
-            engine.tell(b"")
+            engine.end_streams()
             server.shutdown()

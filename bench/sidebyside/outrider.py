@@ -37,15 +37,25 @@ class Build:
     name: str
     command: list[str]
     artefact: str
+    # The sources whose installer makes the nodes' files.
+    sources: str = ROOT
 
     def label(self, subject: str) -> str:
         """The subject's name in a table, which names only the earlier build."""
         return subject if self.name == "this" else f"{subject}, {self.name} build"
 
 
-def builds(artefact: str, earlier: list[str] | None) -> list[Build]:
+def builds(artefact: str, earlier: list[str] | None, earlier_sources: str = ROOT) -> list[Build]:
     """This build, after the earlier one if its command is given."""
-    return [*([Build("earlier", earlier, artefact)] if earlier else []), Build("this", command(artefact), artefact)]
+    return [*([Build("earlier", earlier, artefact, earlier_sources)] if earlier else []), Build("this", command(artefact), artefact)]
+
+
+def sources_of(commit: str, scratch: str) -> str:
+    """Unpacks that commit of this repository, and returns its directory."""
+    directory = os.path.join(scratch, "sources")
+    os.makedirs(directory)
+    subprocess.run(["tar", "-x", "-C", directory], input=subprocess.check_output(["git", "-C", ROOT, "archive", commit]), check=True)
+    return directory
 
 
 def build_once(artefact: str) -> bool:

@@ -78,6 +78,16 @@ def stop(process: subprocess.Popen) -> None:
         process.wait(5)
 
 
+def kill_with_children(process: subprocess.Popen) -> None:
+    """Sends SIGKILL to the process and to those that it has started."""
+    children = subprocess.run(["pgrep", "--parent", str(process.pid)], stdout=subprocess.PIPE).stdout.split()
+    process.kill()
+    for child in children:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(int(child), signal.SIGKILL)
+    process.wait(5)
+
+
 def end_tidily() -> None:
     """Makes SIGTERM raise SystemExit, so that child processes are stopped. A second SIGTERM is ignored during the clean-up."""
     signal.signal(signal.SIGTERM, _end)

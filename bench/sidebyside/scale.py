@@ -7,7 +7,6 @@ import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import partial
 
 from . import figures, network, outrider, scalefleet
 from .hopfleet import PATIENCE
@@ -26,7 +25,8 @@ POLL = 0.1
 HOW = (
     "Three nodes run Traefik, HAProxy and Outrider on the installer's files, in network namespaces. A stand-in for Docker lists the containers. "
     "Among twenty, four have access control, two share a host by its path, two have two hosts, one is a copy and one uses TLS passthrough. "
-    "One in sixty has a pattern of hosts. All figures are of the first node, while the containers start on the second. The CPU for a new container "
+    "One in sixty has a pattern of hosts, and two thirds have a volume. "
+    "All figures are of the first node, while the containers start on the second. The CPU for a new container "
     f"includes the {AFTER_A_CHANGE} s after it. The drains are made while a container starts each second. "
     "Each cell has the median of the runs, with their range."
 )
@@ -75,12 +75,15 @@ def _cell(values: list[float]) -> str:
 
 def _run(nodes: list[ScaleNode], containers: int) -> dict[str, float]:
     first, second = nodes[:2]
-    measured = {"from the start until all sites are served, s": _start(nodes, containers)}
+    measured = {"from the start until all sites are served, s": start(nodes, containers)}
     time.sleep(WARM_UP + containers / CONTAINERS_SETTLED_PER_SECOND)
     before = _Cpu.of(first)
     time.sleep(REST)
     rested = _Cpu.of(first)
-    waits = [_add_container(f"new{number}", second, first) for number in range(CHANGES)]
+    waits = []
+    for number in range(CHANGES):
+        waits.append(add_container(f"new{number}", second, first, 2 * POLL))
+        time.sleep(AFTER_A_CHANGE)
     measured |= rested.figures_since(before, "for a second at rest", REST) | _Cpu.of(first).figures_since(rested, "for a new container", CHANGES)
     return measured | {
         "until another node serves it, median s": statistics.median(waits),
@@ -90,30 +93,27 @@ def _run(nodes: list[ScaleNode], containers: int) -> dict[str, float]:
     }
 
 
-def _serves(node: ScaleNode, site: str, owner: str) -> bool:
-    return node.answering_node(site) == owner
-
-
-def _start(nodes: list[ScaleNode], containers: int) -> float:
+def start(nodes: list[ScaleNode], containers: int) -> float:
+    """Starts all nodes, and returns the time until the first serves a site of each."""
     began = time.monotonic()
     for node in nodes:
         node.start_traefik()
         node.start_outrider()
     for node in nodes:
         node.start_haproxy()
-    for site in scalefleet.last_plain_sites(containers):
-        owner = NODES[int(site.removeprefix("app")) % len(NODES)]
-        await_that(f"{nodes[0].name} serves {site}", partial(_serves, nodes[0], site, owner), 4 * PATIENCE, nodes[0].outrider, 2 * POLL)
+    for site, owner in scalefleet.last_plain_sites(nodes, containers):
+        with nodes[0].client(site, owner) as client:
+            await_that(f"{nodes[0].name} serves {site}", client.is_served, 4 * PATIENCE, nodes[0].outrider, 2 * POLL)
     return time.monotonic() - began
 
 
-def _add_container(site: str, owner: ScaleNode, other: ScaleNode) -> float:
-    began = time.monotonic()
-    owner.start_container(site)
-    await_that(f"{other.name} serves {site}", partial(_serves, other, site, owner.name), PATIENCE, other.outrider, 2 * POLL)
-    waited = time.monotonic() - began
-    time.sleep(AFTER_A_CHANGE)
-    return waited
+def add_container(site: str, owner: ScaleNode, other: ScaleNode, poll: float) -> float:
+    """Starts a container, and returns the time until the other node serves it."""
+    with other.client(site, owner) as client:
+        began = time.monotonic()
+        owner.start_container(site)
+        await_that(f"{other.name} serves {site}", client.is_served, PATIENCE, other.outrider, poll)
+        return time.monotonic() - began
 
 
 def _drain_among_changes(node: ScaleNode, busy: ScaleNode) -> list[float]:

@@ -9,12 +9,13 @@ import secrets
 import socket
 import ssl
 import subprocess
-from collections.abc import Iterator
+import uuid
+from collections.abc import Callable, Iterator
 
 from . import dockerapi, haproxy, outrider
 from .hopfleet import certify
 from .network import Lan
-from .processes import Missed
+from .processes import Missed, kill_with_children
 from .usualfleet import CONTAINER_PORT, LOGIN_PORT, NODES, UsualNode
 
 CLIENT = "client"
@@ -22,6 +23,8 @@ DOMAIN = "example.org"
 # The kinds of container repeat after this many. Each round of three has one pattern of hosts.
 ROUND = 20
 PATTERN_KIND, COPY_KIND, PLAIN_KINDS = 14, 13, (15, 16, 17)
+# These kinds have no volume, but for the first container in sixty. A copy and its twin are among them.
+STATELESS_KINDS = (0, 5, 7, COPY_KIND - 1, COPY_KIND, 18, 19)
 
 Labels = dict[str, str]
 
@@ -62,15 +65,42 @@ def _labels(number: int) -> Labels:
             return site(name)
 
 
-def last_plain_sites(containers: int) -> list[str]:
-    """Returns three open sites, one of each node, from the last whole round."""
-    return [f"app{(containers // ROUND - 1) * ROUND + kind}" for kind in PLAIN_KINDS]
+def _has_volume(number: int) -> bool:
+    return number % ROUND not in STATELESS_KINDS or number % (3 * ROUND) == 0
+
+
+def last_plain_sites(nodes: list["ScaleNode"], containers: int) -> list[tuple[str, "ScaleNode"]]:
+    """Returns three open sites from the last whole round, each with its node."""
+    numbers = [(containers // ROUND - 1) * ROUND + kind for kind in PLAIN_KINDS]
+    return [(f"app{number}", nodes[number % len(nodes)]) for number in numbers]
 
 
 def pool_on_the_other_nodes() -> str:
     """Returns the host of a site with a copy on the second and on the third node."""
     first = next(number for number in itertools.count(COPY_KIND - 1, ROUND) if number % len(NODES) == 1)
     return f"app{first}.{DOMAIN}"
+
+
+class Client:
+    """Asks one node for one site, and keeps its connection."""
+
+    def __init__(self, name: str, owner: "ScaleNode", connect: Callable[[str], socket.socket]) -> None:
+        self.site, self._owner, self._connect = name, owner, connect
+        self._connection = http.client.HTTPConnection(f"{name}.{DOMAIN}")
+
+    def is_served(self) -> bool:
+        """Returns true if the site's own container answers, and not a catch-all."""
+        try:
+            self._connection.sock = self._connection.sock or self._connect(self._connection.host)
+            self._connection.request("GET", "/")
+            response = self._connection.getresponse()
+            return response.read().decode() == self._owner.answer_of(self.site) and response.status == http.HTTPStatus.OK
+        except (OSError, http.client.HTTPException):
+            self.close()
+            return False
+
+    def close(self) -> None:
+        self._connection.close()
 
 
 class ScaleNode(UsualNode):
@@ -83,34 +113,58 @@ class ScaleNode(UsualNode):
         self._fleet_size = containers
         self._addresses = (f"172.17.{1 + number // 250}.{1 + number % 250}" for number in itertools.count())
         self.haproxy = haproxy.Runtime(str(self._state / "haproxy-run/admin.sock"))
+        self._answers: dict[str, str] = {}
+        self._boot_id = self._write("boot_id", f"{uuid.uuid4()}\n")
+        self._tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        self._tls.load_verify_locations(f"{scratch}/nodes.pem")
 
-    def _container(self, name: str, labels: Labels) -> dockerapi.Container:
-        return dockerapi.Container(name, next(self._addresses), CONTAINER_PORT, {"traefik.enable": "true"} | labels)
+    def _container(self, name: str, labels: Labels, has_volume: bool) -> dockerapi.Container:
+        address = next(self._addresses)
+        self._answers[name] = f"{self.name} {address}"
+        common = {"traefik.enable": "true", "com.docker.compose.project": name, "com.docker.compose.service": "web"}
+        return dockerapi.Container(name, address, CONTAINER_PORT, common | labels, f"{name}_data" if has_volume else "")
 
     def _containers(self) -> list[dockerapi.Container]:
         own = range(NODES.index(self.name), self._fleet_size, len(NODES))
-        errors = self._container("errors", site("errors", "HostRegexp(`^.+$`)", priority=1))
-        return [errors, *(self._container(f"app{number}", _labels(number)) for number in own)]
+        errors = self._container("errors", site("errors", "HostRegexp(`^.+$`)", priority=1), has_volume=False)
+        return [errors, *(self._container(f"app{number}", _labels(number), _has_volume(number)) for number in own)]
 
     def share_patterns(self) -> None:
         with open(self._etc / "registry/services.yaml", "a") as file:
             file.write("http:\n" + "".join(f'  "*.app{number}.{DOMAIN}": {{}}\n' for number in _patterns(self._fleet_size)))
 
     def start_container(self, name: str) -> None:
-        self.docker.start(self._container(name, site(name)))
+        self.docker.start(self._container(name, site(name), has_volume=True))
 
-    def answering_node(self, name: str) -> str:
-        """Asks this node for a site as a client, and returns the node whose container has answered; empty if none has."""
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        tls.load_verify_locations(f"{self._scratch}/nodes.pem")
-        with self._lan.entered(CLIENT), contextlib.closing(http.client.HTTPConnection(f"{name}.{DOMAIN}")) as connection:
-            try:
-                connection.sock = tls.wrap_socket(socket.create_connection((self.address, 443), timeout=4), server_hostname=connection.host)
-                connection.request("GET", "/")
-                response = connection.getresponse()
-                return response.read().decode() if response.status == http.HTTPStatus.OK else ""
-            except OSError:
-                return ""
+    def answer_of(self, name: str) -> str:
+        """Returns what that container of this node answers; empty before it has started."""
+        return self._answers.get(name, "")
+
+    def client(self, name: str, owner: "ScaleNode") -> "contextlib.closing[Client]":
+        """Returns a client that asks this node for a site of the owner's."""
+        return contextlib.closing(Client(name, owner, self._connect))
+
+    def _connect(self, host: str) -> socket.socket:
+        with self._lan.entered(CLIENT):
+            plain = socket.create_connection((self.address, 443), timeout=4)
+        return self._tls.wrap_socket(plain, server_hostname=host)
+
+    def _start(self, log: str, command: list[str], env: dict[str, str] | None = None) -> "subprocess.Popen[bytes]":
+        """Starts the program with this node's own boot id."""
+        script = 'mount -n --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"'
+        return super()._start(log, ["unshare", "--mount", "sh", "-c", script, self._boot_id, *command], env)
+
+    def power_off(self) -> None:
+        """Kills the installer's programs. The containers' server stays, as if it were up first after the boot."""
+        for name in ("outrider", "traefik", "haproxy", "docker-filter"):
+            kill_with_children(self.started[name])
+        self._write("boot_id", f"{uuid.uuid4()}\n")
+
+    def boot(self) -> None:
+        self.start_filter()
+        self.start_traefik()
+        self.start_outrider()
+        self.start_haproxy()
 
     @contextlib.contextmanager
     def command(self, *words: str) -> Iterator[None]:

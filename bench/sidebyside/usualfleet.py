@@ -27,8 +27,9 @@ MOUNTS = {
     "/etc/haproxy": "etc/bolabaden/haproxy",
     "/etc/traefik": "etc/bolabaden/traefik",
     "/run/secrets": "etc/bolabaden/secrets",
-    "/run/docker-filter": "var/lib/bolabaden/docker-filter",
+    "/run/docker-filter": "filter",
     "/run/haproxy": "var/lib/bolabaden/haproxy-run",
+    "/var/run/docker.sock": "docker.sock",
     "/var/lib/outrider": "var/lib/bolabaden/outrider",
     "/var/lib/traefik": "var/lib/bolabaden/traefik",
 }
@@ -39,7 +40,7 @@ daemon off; master_process off; pid {dir}/nginx.pid; error_log {dir}/nginx.err c
 events {{ worker_connections 4096; }}
 http {{
   access_log {log}; client_body_temp_path {dir}; proxy_temp_path {dir}; fastcgi_temp_path {dir}; uwsgi_temp_path {dir}; scgi_temp_path {dir};
-  server {{ listen {port}; return 200 "{node}"; }}
+  server {{ listen {port}; return 200 "{node} $server_addr"; }}
   server {{ listen {login}; return 401; }}
 }}
 """
@@ -77,11 +78,13 @@ class UsualNode(Host):
         options = ["--no-input", "--root", self._directory, "--domain=example.org", "--email=admin@example.org", f"--profiles={self.PROFILES}"]
         options += [f"--name={self.name}", f"--address={self.address}", f"--nodes={nodes}", f"--ca-file={self._scratch}/nodes.pem"]
         options += [f"--authority=https://{self.address}:14000/dir"]
-        command = self._lan.on(self.name, str(BUNDLE / "bootstrap.sh"), *options)
+        command = self._lan.on(self.name, f"{self.build.sources}/helm-free-deploy/bootstrap.sh", *options)
         done = subprocess.run(command, env={"PATH": os.environ["PATH"], **shared_secrets}, stdin=subprocess.DEVNULL, capture_output=True, text=True)
         if done.returncode != 0:
             raise Missed(f"bootstrap.sh failed on {self.name}:\n{done.stdout}{done.stderr}")
-        for file in [self._etc / "watcher.yaml", self._etc / "traefik/traefik.yml", *self._etc.glob("traefik/dynamic/*")]:
+        # The path of a socket of HAProxy's has at most 97 bytes.
+        Path(self._directory, "filter").symlink_to(self._state / "docker-filter")
+        for file in [self._etc / "watcher.yaml", self._etc / "traefik/traefik.yml", self._etc / "docker-filter/haproxy.cfg", *self._etc.glob("traefik/dynamic/*")]:
             _replace(file, "|".join(MOUNTS), lambda path: f"{self._directory}/{MOUNTS[path[0]]}")
         for server in ("redis", "sentinel") if "redis" in self.PROFILES else ():
             _replace(self._state / server / f"{server}.conf", "(?m)^dir /data$", f"dir {self._state / server}")
@@ -99,7 +102,12 @@ class UsualNode(Host):
         subprocess.run(self._lan.on(self.name, "ip", "route", "add", "local", "172.17.0.0/16", "dev", "lo"), check=True)
         text = APPLICATIONS.format(node=self.name, dir=self._directory, log=self.applications_log, port=CONTAINER_PORT, login=LOGIN_PORT)
         self._start("nginx", ["nginx", "-c", self._write("nginx.conf", text), "-p", self._directory])
-        self.docker = self._stack.enter_context(dockerapi.serving(str(self._state / "docker-filter/docker.sock"), self._containers()))
+        self.docker = self._stack.enter_context(dockerapi.serving(f"{self._directory}/docker.sock", self._containers()))
+        self.start_filter()
+        await_that(f"{self.name}'s Docker filter listens", (self._state / "docker-filter/docker.sock").exists, PATIENCE, self.started["docker-filter"])
+
+    def start_filter(self) -> None:
+        self._start("docker-filter", [str(_pinned("haproxy")), "-db", "-f", str(self._etc / "docker-filter/haproxy.cfg")])
 
     def _containers(self) -> list[dockerapi.Container]:
         return [_container(number, site) for number, site in enumerate(self._sites)]
@@ -137,9 +145,11 @@ class UsualNode(Host):
 
     def neighbours(self) -> dict[str, int]:
         """The process ids of the other programs of the node."""
-        worker = subprocess.check_output(["pgrep", "--newest", "--parent", str(self.started["haproxy"].pid)])
         pids = {name: self.started[name.lower()].pid for name in ["Traefik", "HAProxy", "Redis", "Sentinel"]}
-        return pids | {"HAProxy": int(worker)}
+        return pids | {"HAProxy": self.haproxy_worker()}
+
+    def haproxy_worker(self) -> int:
+        return int(subprocess.check_output(["pgrep", "--newest", "--parent", str(self.started["haproxy"].pid)]))
 
     def scrape(self) -> str:
         with self._lan.entered(PROMETHEUS), contextlib.closing(http.client.HTTPConnection(self.address, 9180, timeout=60)) as connection:
