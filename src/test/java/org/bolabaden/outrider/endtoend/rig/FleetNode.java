@@ -139,8 +139,13 @@ public final class FleetNode {
 
     /** The same application at one address alone. */
     public WebServer serveContainers(InetSocketAddress address) {
+        return serve(address, applications);
+    }
+
+    /** A server of the test's own at that address alone. */
+    public WebServer serve(InetSocketAddress address, WebServer.Handler handler) {
         try {
-            WebServer server = new WebServer(sockets, address, applications);
+            WebServer server = new WebServer(sockets, address, handler);
             servers.add(server);
             return server;
         } catch (IOException failed) {
@@ -164,13 +169,7 @@ public final class FleetNode {
 
     /** A server of the test's own at that port of all the node's addresses. */
     public WebServer serve(int port, WebServer.Handler handler) {
-        try {
-            WebServer server = new WebServer(sockets, port, handler);
-            servers.add(server);
-            return server;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return serve(new InetSocketAddress(port), handler);
     }
 
     /** A further program on this node, which the test starts. It is killed when the fleet is closed. */

@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.endtoend.writes;
+
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+
+/** Sites that are started only to learn when the nodes have acted on all earlier containers. */
+final class Markers {
+    private final Fleet fleet;
+    private int count;
+
+    Markers(Fleet fleet) {
+        this.fleet = fleet;
+    }
+
+    /** Starts a site on each node, and waits until the nodes that are connected to it serve it. */
+    void awaitHeard(BiPredicate<FleetNode, FleetNode> connected) {
+        count++;
+        List<FleetNode> owners = fleet.nodes().stream()
+                .filter(node -> connected.test(node, node))
+                .toList();
+        for (FleetNode owner : owners) {
+            owner.docker()
+                    .run(site(owner), "traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site(owner)));
+        }
+        for (FleetNode owner : owners) {
+            owners.stream()
+                    .filter(node -> connected.test(node, owner))
+                    .forEach(node -> fleet.client(Source.LAN).awaitStatus(200, node, Sites.url(site(owner))));
+        }
+    }
+
+    private String site(FleetNode owner) {
+        return "marker" + count + owner;
+    }
+}

@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.endtoend.writes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A user repeats the failover of "Get started" with a project of each {@link Kind}, while clients write through both nodes. */
+@GuardsOrWrites
+class OwnDataIT {
+    private final Map<Kind, Writes> writes = new EnumMap<>(Kind.class);
+    private final List<Writer> writers = new ArrayList<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    @Test
+    void aSecondCopyWithOtherDataTakesNoWriteAndStatelessCopiesShareAndFailOver() throws IOException {
+        try (Fleet fleet = Fleet.installed(directory, 2)) {
+            FleetNode alder = fleet.node(1);
+            FleetNode birch = fleet.node(2);
+            Markers markers = new Markers(fleet);
+            List<Copy> first = upAll(alder);
+            fleet.start();
+            markers.awaitHeard((_, _) -> true);
+            startWriters(fleet);
+            awaitAnswers(_ -> true, alder);
+
+            upAll(birch);
+            markers.awaitHeard((_, _) -> true);
+            awaitAnswers(writer -> !hasOwnData(writer) && writer.node().equals(birch), birch);
+            assertThatOnlyAlderTookWrites();
+            awaitAnswers(writer -> hasOwnData(writer) || writer.node().equals(alder), alder);
+
+            first.forEach(Copy::stop);
+            markers.awaitHeard((_, _) -> true);
+            awaitAnswers(writer -> !hasOwnData(writer), birch);
+            assertThatOnlyAlderTookWrites();
+        }
+    }
+
+    private static Project project(Kind kind) {
+        return new Project(kind, kind.ordinal());
+    }
+
+    private List<Copy> upAll(FleetNode node) {
+        List<Copy> copies = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            copies.add(new Copy(
+                    project(kind), node, project(kind).name(), writes.computeIfAbsent(kind, _ -> new Writes())));
+        }
+        copies.forEach(Copy::up);
+        return copies;
+    }
+
+    private void startWriters(Fleet fleet) {
+        for (Kind kind : Kind.values()) {
+            fleet.nodes().forEach(node -> writers.add(new Writer(fleet, project(kind), node)));
+        }
+    }
+
+    private static boolean hasOwnData(Writer writer) {
+        return writer.project().kind().hasOwnData();
+    }
+
+    private void awaitAnswers(Predicate<Writer> chosen, FleetNode from) {
+        writers.forEach(Writer::countAnew);
+        Reports.eventually(() -> assertThat(writers)
+                .filteredOn(chosen)
+                .allMatch(writer -> writer.isServed() && writer.lastAnswer().equals(from.name()), "served by " + from));
+    }
+
+    private void assertThatOnlyAlderTookWrites() {
+        assertThat(Kind.values())
+                .filteredOn(Kind::hasOwnData)
+                .allSatisfy(kind -> assertThat(writes.get(kind).taken()).containsOnlyKeys(project(kind) + " on alder"));
+    }
+}
