@@ -10,6 +10,9 @@ networks:
   web: {}
   control: {}
 
+volumes:
+  ledger: {}
+
 services:
   proxy:
     image: traefik:v3.7.20
@@ -87,6 +90,7 @@ services:
     profiles: [n2, mistake]
     container_name: ledger
     hostname: ledger_${NODE}
+    volumes: ["./application.conf:/etc/nginx/nginx.conf:ro", "./certs/${NODE}:/certs:ro", "ledger:/data"]
     labels:
       - traefik.enable=true
       - traefik.http.routers.ledger.rule=Host(`ledger.example.org`)

@@ -235,12 +235,11 @@ class AGrownStackOnThreeHosts {
 
     @Test
     @Order(LATE + 1)
-    void aSecondCopyOfAnApplicationWithDataIsReportedAndNodesGivesAllRequestsToOne() {
+    void aSecondCopyOfAnApplicationWithAVolumeIsRefusedWithoutAnyLabel() {
         hosts.compose(hosts.node(3), "--profile mistake up -d ledger");
-        soonAtEveryNode(node -> assertThat(hosts.outrider(node, "status")).contains("ledger.example.org"));
 
-        hosts.node(1).sh("echo 'http: {ledger.example.org: {nodes: [n2]}}' >>/etc/bolabaden/services.yaml");
-
+        soonAtEveryNode(node -> assertThat(hosts.outrider(node, "status"))
+                .contains("a second copy of ledger.example.org on n3", "stack_ledger"));
         soonAtEveryNode(
                 node -> assertThat(containers(node, "ledger.example.org")).containsOnly("ledger on n2"));
         assertThat(hosts.outrider(hosts.node(3), "explain ledger.example.org/")).contains("from n2");
