@@ -54,7 +54,7 @@ class Group:
     def text(self) -> str:
         check = "{type: http, path: /}" if self.mode == "http" else "{type: tcp}"
         lines = "".join(f"      - {{host: {m.host}, port: {m.port}, weight: {m.weight}}}\n" for m in self.members if m.listed)
-        return f"  {self.known_as}:\n    port: {self.port}\n    check: {check}\n    backends:\n{lines}"
+        return f"  {self.known_as}:\n    port: {self.port}\n    balance: roundrobin\n    check: {check}\n    backends:\n{lines}"
 
 
 class Registry:

@@ -110,7 +110,7 @@ class Node(Host):
         """Writes services.yaml with both containers as plain backends. A change of `tcp_port` forces a reload of HAProxy."""
         backends = [{"host": self._lan.address(node), "port": CONTAINER_PORT} for node in (OWNER, TWIN)]
         services = {"version": 1, "nodes": {node: {"address": self._lan.address(node)} for node in NODES}, "http": {PLAIN_NAME: {"backends": backends}}}
-        self._write("services.yaml", services | ({"tcp": {"port": {"port": tcp_port, "backends": backends}}} if tcp_port else {}))
+        self._write("services.yaml", services | ({"tcp": {"port": {"port": tcp_port, "balance": "roundrobin", "backends": backends}}} if tcp_port else {}))
 
     def start_outrider(self, artefact: str) -> None:
         watcher: dict[str, Any] = {

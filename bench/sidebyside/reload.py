@@ -99,7 +99,7 @@ class Node:
 
 def _service(name: str, port: int, servers) -> str:
     lines = "".join(f"      - {{host: {server.host}, port: {server.port}}}\n" for server in servers)
-    return f"  {name}:\n    port: {port}\n    backends:\n{lines}"
+    return f"  {name}:\n    port: {port}\n    balance: roundrobin\n    backends:\n{lines}"
 
 
 def _changes(directory: str, artefact: str, nginx, size: int, trials: int) -> list[list[str]]:

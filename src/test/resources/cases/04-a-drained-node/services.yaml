@@ -10,4 +10,5 @@ http:
 tcp:
   mqtt:
     port: 1883
+    balance: roundrobin
     backends: ["node2:11883", "node3:11883"]

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 
 /**
  * The plan of a service, and what the next plan needs of it. Pure.
@@ -29,7 +30,10 @@ record ServicePlanResult(
         undrained = Map.copyOf(undrained);
     }
 
-    static ServicePlanResult of(Service service, PlanInput input, Map<BackendId, String> muted) {
+    static ServicePlanResult of(Service listed, PlanInput input, Map<BackendId, String> muted) {
+        Service service = listed.firstListed().isPresent() && input.primary(listed.name()) instanceof Primary.Pooled
+                ? listed.withPrimary(Optional.empty())
+                : listed;
         PoolAvailability pool = PoolAvailability.of(service, input);
         List<ServerPlan> servers = ServerStateRule.decide(pool);
         Map<BackendId, Instant> back = new HashMap<>();

@@ -49,12 +49,14 @@ record SinglePrimaryPlanner(Service service, PlanInput input) {
     private ServerPlan server(Backend backend, Primary primary) {
         return switch (primary) {
             case Primary.Offered offered when offered.backend().equals(backend.id()) -> primary(backend, offered);
-            case Primary.Offered offered -> out(backend, "replica", "the primary is " + name(offered));
+            case Primary.Offered offered ->
+                out(backend, service.namesPrimary() ? "replica" : "not in use", "the primary is " + name(offered));
             case Primary.Unknown unknown
             when unknown.serving().contains(backend.id()) && down(backend).isEmpty() ->
                 ready(backend, "was serving, and stays until a primary is confirmed: " + unknown.reason());
             case Primary.Unknown unknown -> out(backend, "not confirmed as the primary", unknown.reason());
             case Primary.Withheld withheld -> out(backend, "no primary is confirmed", withheld.reason());
+            case Primary.Pooled pooled -> ready(backend, pooled.reason());
         };
     }
 
@@ -62,7 +64,12 @@ record SinglePrimaryPlanner(Service service, PlanInput input) {
         Optional<BackendVerdict> down =
                 down(backend).filter(verdict -> !verdict.since().isBefore(offered.since()));
         return down.isPresent()
-                ? out(backend, "the primary" + epoch(offered), "no backend serves until a new primary is confirmed")
+                ? out(
+                        backend,
+                        "the primary" + epoch(offered),
+                        service.namesPrimary()
+                                ? "no backend serves until a new primary is confirmed"
+                                : "no other backend takes over, since it may have other data")
                 : ready(backend, "the primary" + epoch(offered) + ": " + offered.proof());
     }
 

@@ -3,18 +3,21 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.config.distribution.GitPollingStage;
 import org.bolabaden.outrider.config.distribution.replication.HarmfulRegistryEditGuard;
 import org.bolabaden.outrider.config.distribution.replication.LocalRegistryVersion;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
@@ -31,6 +34,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
  * follows from them.
  *
  * @param files is made here, because the routing reaches Traefik's API through a router that it writes
+ * @param formerPools is read here, before the registry is saved over what an earlier release has left
  */
 record ConfigurationStages(
         GitPollingStage distribution,
@@ -40,7 +44,8 @@ record ConfigurationStages(
         PeerReportTracker peers,
         DrainManager drains,
         ProxyFileWriter files,
-        RoutingDecisionLoop discovery) {
+        RoutingDecisionLoop discovery,
+        Set<ServiceName> formerPools) {
 
     /**
      * Loads the registry and makes the stages.
@@ -58,6 +63,11 @@ record ConfigurationStages(
         Clock clock = context.clock();
         GitPollingStage distribution = new GitPollingStage(launch.directory, state, callbacks::onCommit, events, clock);
         RegistryHistory history = new RegistryHistory(launch.directory, state, events);
+        Set<ServiceName> formerPools =
+                read.filter(loaded -> OneBackendRule.changes(loaded.registry()).isEmpty())
+                                .isPresent()
+                        ? Set.of()
+                        : RegistryHistory.formerPools(context.settings());
         PeerReportTracker peers = new PeerReportTracker(
                 context.vertx(), context.settings(), callbacks.peerInputs(), callbacks.peerListeners(), events, clock);
         LocalRegistryVersion localVersion = new LocalRegistryVersion(launch.directory, state);
@@ -100,7 +110,8 @@ record ConfigurationStages(
                 peers,
                 drains,
                 files,
-                new RoutingDecisionLoop(inputs, callbacks.routingListeners(peers), events, clock));
+                new RoutingDecisionLoop(inputs, callbacks.routingListeners(peers), events, clock),
+                formerPools);
     }
 
     TraefikPoller poller() {

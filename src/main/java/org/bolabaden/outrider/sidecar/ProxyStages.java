@@ -38,6 +38,7 @@ record ProxyStages(
             boolean upgraded,
             Optional<BackgroundOtlpExporter> otlp,
             Supplier<Stages> stages) {
+        primaries.adoptPools(configuration.formerPools());
         EventLog events = context.events();
         HaproxyMetrics haproxyMetrics = new HaproxyMetrics(context.meters(), plan -> {
             otlp.ifPresent(export -> export.proven(plan));

@@ -302,8 +302,8 @@ class AlertsIT {
                 defaults: {check: {interval: 1s, timeout: 2s}}
                 tcp:
                   web: {port: %d, backends: [{host: 127.0.0.1, port: %d}]}
-                  pool: {port: %d, backends: [{host: 127.0.0.1, port: %d}, {host: 127.0.0.1, port: %d}]}
-                  comes-and-goes: {port: %d, backends: [{host: 127.0.0.1, port: %d}, {host: 127.0.0.1, port: %d}]}
+                  pool: {port: %d, balance: roundrobin, backends: [{host: 127.0.0.1, port: %d}, {host: 127.0.0.1, port: %d}]}
+                  comes-and-goes: {port: %d, balance: roundrobin, backends: [{host: 127.0.0.1, port: %d}, {host: 127.0.0.1, port: %d}]}
                   ends-soon: {port: %d, check: {type: tls, tls: {ca: %s}}, backends: [{host: 127.0.0.1, port: %d}]}
                   ends-now: {port: %d, check: {type: tls, tls: {ca: %s}}, backends: [{host: 127.0.0.1, port: %d}]}
                   redis-main:

@@ -76,6 +76,7 @@ class BrokenHaproxySocketIT {
                 version: 1
                 tcp:
                   site:
+                    balance: roundrobin
                     port: %d
                     check: {type: http, path: /_healthz}
                     backends: [{host: 127.0.0.11, port: %d}, {host: 127.0.0.12, port: %d}]

@@ -83,6 +83,7 @@ class ClockJumpIT {
                 version: 1
                 tcp:
                   %s:
+                    balance: roundrobin
                     port: 8080
                     check: {type: http, path: /_healthz}
                     backends: [{host: 127.0.0.11, port: %d}, {host: 127.0.0.12, port: %d}]

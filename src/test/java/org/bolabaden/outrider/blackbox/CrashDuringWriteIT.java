@@ -101,7 +101,7 @@ class CrashDuringWriteIT {
         sidecar.services("""
                 version: 1
                 tcp:
-                  site: {port: %1$d, backends: [{host: 127.0.0.11, port: %3$d}, {host: 127.0.0.12, port: %3$d}]}
+                  site: {port: %1$d, balance: roundrobin, backends: [{host: 127.0.0.11, port: %3$d}, {host: 127.0.0.12, port: %3$d}]}
                   %4$s: {port: %2$d, primary: role, backends: [{host: 127.0.0.1, port: %5$d}]}
                 http:
                   %4$s.example.org: {backends: [{host: 127.0.0.11, port: %3$d}]}

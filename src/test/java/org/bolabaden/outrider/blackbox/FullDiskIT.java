@@ -90,6 +90,7 @@ class FullDiskIT {
                 version: 1
                 tcp:
                   site:
+                    balance: roundrobin
                     port: %d
                     check: {type: http, path: /_healthz}
                     backends: [{host: 127.0.0.11, port: %d}, {host: 127.0.0.12, port: %d}]

@@ -236,7 +236,7 @@ class LastGoodIT {
         sidecar.services("""
                 version: 1
                 tcp:
-                  db: {port: 7001, backends: [{host: n1, port: 1}, {host: n2, port: 1}]}
+                  db: {port: 7001, balance: roundrobin, backends: [{host: n1, port: 1}, {host: n2, port: 1}]}
                   lone: {port: 7002, backends: [{host: n2, port: 2}]}
                 """);
 

@@ -67,6 +67,7 @@ class MetricsIT {
                     backends: [{host: 127.0.0.11, port: %d}]
                 tcp:
                   site:
+                    balance: roundrobin
                     port: %d
                     backends: [{host: 127.0.0.11, port: %d}, %s]
                 """.formatted(one.port(), sitePort, one.port(), other);

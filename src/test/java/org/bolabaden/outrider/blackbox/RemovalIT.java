@@ -196,7 +196,8 @@ class RemovalIT {
             List<String> backends =
                     all.stream().map(one -> '"' + one.endpoint() + '"').toList();
             http.append("  %s.example.org: {backends: %s}%n".formatted(service, backends));
-            tcp.append("  %s: {port: %d, backends: %s}%n".formatted(service, tcpPorts.get(service), backends));
+            tcp.append("  %s: {port: %d, balance: roundrobin, backends: %s}%n"
+                    .formatted(service, tcpPorts.get(service), backends));
         });
         return "version: 1\nallow_shrink: true\n" + http + tcp;
     }

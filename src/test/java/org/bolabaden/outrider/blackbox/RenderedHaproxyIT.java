@@ -64,6 +64,7 @@ class RenderedHaproxyIT {
                 version: 1
                 tcp:
                   site:
+                    balance: roundrobin
                     port: %d
                     check: {type: http, path: /_healthz}
                     backends:

@@ -59,7 +59,8 @@ class ReplacedRegistryIT {
     private String services(String kind, int net, boolean half) {
         StringBuilder yaml = new StringBuilder("version: 1\ntcp:\n");
         for (int i = 0; i < SERVICES; i++) {
-            yaml.append("  %s%d:%n    port: %d%n    backends:%n".formatted(kind, i, firstPort + i));
+            yaml.append("  %s%d:%n    port: %d%n    balance: roundrobin%n    backends:%n"
+                    .formatted(kind, i, firstPort + i));
             for (int j = 0; j < BACKENDS; j++) {
                 int port = half && j % 2 == 1 ? dead : server.port();
                 yaml.append("      - {host: 127.%d.%d.%d, port: %d}%n".formatted(net, i + 1, j + 1, port));

@@ -82,7 +82,7 @@ class SeedIT {
                             "port_not_bound",
                             event -> event.path("reason").asText().contains("no failover"));
         }
-        eventually(() -> assertThat(node(3).redis()).isIn("node1", "node2"));
+        eventually(() -> assertThat(node(3).redis()).isEqualTo("node1"));
 
         firstSite.destroyForcibly();
         firstRedis.destroyForcibly();
@@ -90,7 +90,10 @@ class SeedIT {
         for (SeedNode node : all) {
             eventually(() -> assertThat(node.page("bolabaden.org")).isEqualTo("site on node2"));
         }
-        eventually(() -> assertThat(node(3).redis()).isEqualTo("node2"));
+        eventually(() -> assertThat(node(3).outrider("status").out())
+                .contains("redis-main is down", "'primary: node2.bolabaden.org'"));
+        assertThat(node(3).redis()).as("the second Redis has other data").isNotEqualTo("node2");
+        assertThat(node(2).outrider("status").out()).contains("even while it is not the primary");
         assertThat(node(1).redis()).as("as the warning says").contains("refused");
         assertThat(haproxies).allMatch(Process::isAlive);
     }
@@ -148,7 +151,7 @@ class SeedIT {
                     port: 6379
                     sentinel: {master: main, sentinels: [node3.bolabaden.org:26379]}
                     backends: [node1.bolabaden.org:6379, node2.bolabaden.org:6379]
-                  notes: {port: 80, backends: [%s]}
+                  notes: {port: 80, balance: roundrobin, backends: [%s]}
                 """;
         for (SeedNode one : all) {
             one.startSite("notes", 8080);
@@ -165,8 +168,8 @@ class SeedIT {
         node.sidecar().services(registry.formatted("node2.bolabaden.org:8080, node3.bolabaden.org:8080"));
         eventually(() -> assertThat(node.page("notes")).isEqualTo("notes on node3"));
 
-        eventually(() -> assertThat(
-                        node.outrider("drain", "notes/node3.bolabaden.org:8080").exit())
+        eventually(() -> assertThat(node.outrider("drain", "notes/node3.bolabaden.org:8080", "--force")
+                        .exit())
                 .isZero());
         eventually(() -> assertThat(node.page("notes")).isEqualTo("notes on node2"));
         assertThat(session.isAlive()).as("a session outlasts reloads").isTrue();
@@ -203,8 +206,11 @@ class SeedIT {
 
         eventually(() -> assertThat(node.output("timeout", "5", "redis-cli", "-p", "6390", "set", "key", "value"))
                 .isEqualTo("OK"));
-        assertThat(node.outrider("drain", "node2.bolabaden.org").err())
-                .contains("The drain holds only on this node", "'nodes: {");
+        Artefact.Ended refused = node.outrider("drain", "node2.bolabaden.org");
+        assertThat(refused.exit()).isEqualTo(2);
+        assertThat(refused.err()).contains("the other nodes would go on sending clients", "'nodes: {", "--force");
+        assertThat(node.outrider("drain", "node2.bolabaden.org", "--force").err())
+                .contains("The drain holds only on this node");
     }
 
     private void startRedisWithASentinelOn(SeedNode node) throws IOException {

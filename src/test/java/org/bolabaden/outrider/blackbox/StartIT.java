@@ -80,6 +80,7 @@ class StartIT {
                         version: 1
                         tcp:
                           site:
+                            balance: roundrobin
                             port: %d
                             check: {type: http, path: /_healthz, timeout: 1s}
                             backends:

@@ -213,6 +213,7 @@ class SinglePrimaryPlannerTest {
         switch (primary) {
             case Primary.Offered offered -> assertThat(ready).isSubsetOf(offered.backend());
             case Primary.Withheld withheld -> assertThat(ready).isEmpty();
+            case Primary.Pooled pooled -> throw new AssertionError("is never drawn");
             case Primary.Unknown unknown -> assertThat(ready).isSubsetOf(unknown.serving());
         }
         plan.servers().stream()

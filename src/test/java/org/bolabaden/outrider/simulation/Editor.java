@@ -71,7 +71,7 @@ final class Editor {
     }
 
     private String service(String name, int port, String... hosts) {
-        StringBuilder text = new StringBuilder("  " + name + ":\n    port: " + port + "\n");
+        StringBuilder text = new StringBuilder("  " + name + ":\n    port: " + port + "\n    balance: roundrobin\n");
         text.append("    check: {type: http, path: /health, headers: {Authorization: \"Bearer ")
                 .append(SECRET)
                 .append("\"}}\n    backends:\n");

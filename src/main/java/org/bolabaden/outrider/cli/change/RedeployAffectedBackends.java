@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 
@@ -213,7 +214,7 @@ record RedeployAffectedBackends(
     /** Returns the services that only this node serves now. Their clients would get errors during the replacement. */
     List<String> alone() {
         return services.stream()
-                .filter(service -> service.primary().isEmpty())
+                .filter(service -> service.primary().isEmpty() || RedisPrimaryText.isByDefault(service))
                 .filter(service -> service.backends().stream()
                         .noneMatch(backend -> !backend.local()
                                 && backend.up()

@@ -32,6 +32,7 @@ import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -157,6 +158,10 @@ public final class LintCommand extends JsonOutputBaseCommand {
         warn(OwnNameAtLoopbackCheck.lines(settings, registry, HostResolver.Lookup.ofTheMachine()));
         warn(NodeNameWarnings.of(settings, registry));
         warn(LikelyRedisPoolDetector.warnings(registry));
+        Stream.concat(
+                        OneBackendRule.changes(registry).stream(),
+                        LikelyRedisPoolDetector.failoverHints(registry).stream())
+                .forEach(line -> terminal().remark("note: " + line));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.cli.text.StatusTable;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
@@ -23,6 +24,7 @@ import org.bolabaden.outrider.support.cause.Cause;
  */
 record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
     private static final int MAX_ACTIONS = 50;
+    private static final int MAX_CHOICES = 5;
     private static final String ALL = "'outrider status --all'";
 
     /** Prints the status to a pipe or a file. Lines are not wrapped, so that they can be searched. */
@@ -31,7 +33,7 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
         table.printHead(terminal, StatusTable.MAX_CAUSES);
         printHealthy(terminal);
         table.printActions(terminal, MAX_ACTIONS);
-        table.printNotes(terminal);
+        printNotes(table, terminal);
     }
 
     /**
@@ -53,13 +55,22 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
             lines.add(terminal.faint("…"));
         }
         lines.addAll(healthy);
-        List<String> notes = terminal.wrapped(table::printNotes, size.columns());
+        List<String> notes = terminal.wrapped(into -> printNotes(table, into), size.columns());
         if (lines.size() + notes.size() >= size.lines()) {
             return lines;
         }
         lines.addAll(actions(table, terminal, size.columns(), size.lines() - 1 - lines.size() - notes.size()));
         lines.addAll(notes);
         return lines;
+    }
+
+    private void printNotes(StatusTable table, Terminal terminal) {
+        services.stream()
+                .flatMap(service ->
+                        RedisPrimaryText.defaultChoice(service).map(choice -> service.name() + " " + choice).stream())
+                .limit(MAX_CHOICES)
+                .forEach(line -> terminal.say(terminal.faint(line)));
+        table.printNotes(terminal);
     }
 
     private static List<String> actions(StatusTable table, Terminal terminal, int columns, int room) {

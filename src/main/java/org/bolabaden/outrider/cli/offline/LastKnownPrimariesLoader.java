@@ -4,16 +4,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.PrimaryTracker;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -23,21 +30,41 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class LastKnownPrimariesLoader {
     private LastKnownPrimariesLoader() {}
 
-    static Map<ServiceName, Primary> of(Registry registry, Path stateDirectory) {
+    static Map<ServiceName, Primary> of(Registry registry, NodeSettings settings) {
+        return of(registry, settings.stateDir(), () -> RegistryHistory.formerPools(settings));
+    }
+
+    static Map<ServiceName, Primary> of(
+            Registry registry, Path stateDirectory, Supplier<Set<ServiceName>> formerPools) {
         PrimaryStateFile saved = readSaved(stateDirectory);
-        Map<ServiceName, Primary> known = new HashMap<>();
+        Map<ServiceName, Primary> known = new HashMap<>(byDefault(registry, saved, formerPools));
         registry.services()
-                .forEach((name, service) -> service.primary().ifPresent(source -> {
-                    Optional<BackendId> backend = source instanceof PrimaryDetectionMethod.Named named
-                            ? Optional.of(named.backend())
-                            : saved.primary(name).flatMap(address -> backend(service, address));
-                    // The primary is dated at the epoch, so that any verdict on its backend is newer.
-                    backend.ifPresent(id -> known.put(
-                            name,
-                            new Primary.Offered(
-                                    id, Instant.EPOCH, Optional.empty(), "from the sidecar's saved state")));
-                }));
+                .forEach((name, service) -> service.primary()
+                        .filter(_ -> service.namesPrimary())
+                        .ifPresent(source -> {
+                            Optional<BackendId> backend = source instanceof PrimaryDetectionMethod.Named named
+                                    ? Optional.of(named.backend())
+                                    : saved.primary(name).flatMap(address -> backend(service, address));
+                            // The primary is dated at the epoch, so that any verdict on its backend is newer.
+                            backend.ifPresent(id -> known.put(
+                                    name,
+                                    new Primary.Offered(
+                                            id, Instant.EPOCH, Optional.empty(), "from the sidecar's saved state")));
+                        }));
         return known;
+    }
+
+    /** Returns what a sidecar would choose before any backend has told its role. */
+    private static Map<ServiceName, Primary> byDefault(
+            Registry registry, PrimaryStateFile saved, Supplier<Set<ServiceName>> formerPools) {
+        List<SinglePrimaryService> services = registry.services().values().stream()
+                .filter(service -> service.firstListed().isPresent())
+                .flatMap(service -> SinglePrimaryService.of(service).stream())
+                .toList();
+        PrimaryTracker tracker = new PrimaryTracker(saved);
+        tracker.adoptPools(services.isEmpty() ? Set.of() : formerPools.get());
+        tracker.follow(services, Instant.EPOCH);
+        return tracker.snapshot().primaries();
     }
 
     private static PrimaryStateFile readSaved(Path stateDirectory) {

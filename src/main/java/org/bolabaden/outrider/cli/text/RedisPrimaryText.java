@@ -5,6 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.report.api.json.PrimaryJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 
@@ -20,8 +21,23 @@ public final class RedisPrimaryText {
                 .isPresent();
     }
 
-    /** Prints why a service has no primary. Prints nothing if the service has a primary or needs none. */
+    /** Returns true if the service uses one backend although services.yaml names no primary. */
+    public static boolean isByDefault(Service service) {
+        return service.primary()
+                .filter(primary -> primary.source().equals(SavedPrimary.BY_DEFAULT))
+                .isPresent();
+    }
+
+    /** Returns which backend a service uses by default, and the lines that change that. */
+    public static Optional<String> defaultChoice(Service service) {
+        return service.primary()
+                .filter(_ -> isByDefault(service))
+                .flatMap(primary -> primary.backend().map(backend -> "uses " + backend + ": " + primary.proof()));
+    }
+
+    /** Prints why a service has no primary, or which backend it uses by default. */
     static void summary(Terminal terminal, Service service) {
+        defaultChoice(service).ifPresent(choice -> terminal.say(terminal.faint("  " + choice)));
         service.primary()
                 .filter(primary -> !primary.state().equals("offered"))
                 .ifPresent(

@@ -24,4 +24,14 @@ public sealed interface PrimaryDetectionMethod {
      * @param tls the TLS settings; {@link HealthCheckTlsSettings#OFF} for plain TCP
      */
     record ByRole(Optional<LoginCredentials> login, HealthCheckTlsSettings tls) implements PrimaryDetectionMethod {}
+
+    /**
+     * No key names a primary, and {@link OneBackendRule} applies: the first backend serves, or the Redis server that it
+     * replicates.
+     *
+     * @param first the first backend that has a weight
+     * @param asking how the backends are asked for their role; empty if the files show that they are no Redis servers
+     * @param isRedis whether the health check says that they are
+     */
+    record FirstListed(BackendId first, Optional<ByRole> asking, boolean isRedis) implements PrimaryDetectionMethod {}
 }

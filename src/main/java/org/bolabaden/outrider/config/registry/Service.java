@@ -242,6 +242,15 @@ public record Service(
 
     /** Returns this service with the given backends marked as conflicting with a port that HAProxy would listen on. */
     public Service withPortConflicts(List<BackendId> conflicts) {
+        return with(primary, conflicts);
+    }
+
+    /** Returns this service with another way to find its primary, or as a pool. */
+    public Service withPrimary(Optional<PrimaryDetectionMethod> method) {
+        return with(method, ownBinds);
+    }
+
+    private Service with(Optional<PrimaryDetectionMethod> method, List<BackendId> conflicts) {
         return new Service(
                 name,
                 section,
@@ -249,7 +258,7 @@ public record Service(
                 port,
                 balance,
                 cache,
-                primary,
+                method,
                 dependsOn,
                 maintenance,
                 backends,
@@ -303,6 +312,17 @@ public record Service(
     /** Returns true if a node that boots has to ask the others which copy has the data. */
     public boolean isAskedAfterBoot() {
         return turn.filter(ServiceTurn::endsAtBoot).isPresent();
+    }
+
+    /** Returns how the one backend is found if {@link OneBackendRule} applies. */
+    public Optional<PrimaryDetectionMethod.FirstListed> firstListed() {
+        return primary.filter(PrimaryDetectionMethod.FirstListed.class::isInstance)
+                .map(PrimaryDetectionMethod.FirstListed.class::cast);
+    }
+
+    /** Returns true if services.yaml has {@code primary} or {@code sentinel} for the service. */
+    public boolean namesPrimary() {
+        return primary.isPresent() && firstListed().isEmpty();
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
@@ -34,17 +35,28 @@ public final class LikelyRedisPoolDetector {
                         .allMatch(backend -> redisCheck(backend).isEmpty()))
                 .map(
                         service -> "tcp." + service.name() + ": looks like Redis, but all its backends get"
-                                + " sessions, so writes fail if one is a replica; expected 'primary: "
-                                + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or"
+                                + " sessions, so writes fail if one is a replica; expected '"
+                                + primaryLine(service.backends().getFirst(), service) + "' with your primary's name, or"
                                 + " '" + sentinelLine(service)
                                 + "' with all your Sentinels, three or more; if the servers are independent, set 'check: {type: redis}'")
+                .toList();
+    }
+
+    /** Returns a line for each service that looks like Redis and uses one backend by default. */
+    public static List<String> failoverHints(Registry registry) {
+        return registry.services().values().stream()
+                .filter(service -> service.firstListed()
+                        .filter(listed -> listed.isRedis() || mayBeRedis(service))
+                        .isPresent())
+                .map(service -> "tcp." + service.name() + ": looks like Redis, and has no failover; for that, write '"
+                        + sentinelLine(service) + "' with all your Sentinels, three or more")
                 .toList();
     }
 
     /** Returns true if anything suggests that a tcp service is a Redis, be it a pool or not. */
     public static boolean mayBeRedis(Service service) {
         return service.section() == RegistrySection.TCP
-                && (hasName(service) || hasPort(service) || service.primary().isPresent());
+                && (hasName(service) || hasPort(service) || service.namesPrimary());
     }
 
     private static String sentinelLine(Service service) {
@@ -91,14 +103,9 @@ public final class LikelyRedisPoolDetector {
                 other.common().elsewhere() ? Optional.empty() : other.tls());
     }
 
-    /** Returns the value of {@code primary:} that names the backend. */
-    static String nameOf(Backend backend, Service service) {
-        String host = backend.id().endpoint().host();
-        boolean alone = service.backends().stream()
-                        .filter(other -> other.id().endpoint().host().equals(host))
-                        .count()
-                == 1;
-        return alone ? host : backend.id().endpoint().toString();
+    static String primaryLine(Backend backend, Service service) {
+        return OneBackendRule.primaryLine(
+                backend.id(), service.backends().stream().map(Backend::id).toList());
     }
 
     /** A check that demands a role keeps the backends of the other role out. */

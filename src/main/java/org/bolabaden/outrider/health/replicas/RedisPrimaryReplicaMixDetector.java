@@ -147,7 +147,7 @@ public final class RedisPrimaryReplicaMixDetector implements Stage, DiagnosticsP
                                 primary.id().endpoint() + " is a primary and "
                                         + replica.id().endpoint()
                                         + " is a replica, which refuses writes, but both get sessions",
-                                "Add the line 'primary: " + LikelyRedisPoolDetector.nameOf(primary, service)
+                                "Add the line '" + LikelyRedisPoolDetector.primaryLine(primary, service)
                                         + "' to tcp."
                                         + service.name()
                                         + " in services.yaml. For failover, set sentinel instead (docs/reference/services.md#redis).",

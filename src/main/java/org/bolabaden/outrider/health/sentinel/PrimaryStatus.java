@@ -11,10 +11,12 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.FirstListedState;
 import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryState;
+import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelPrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryState;
@@ -29,8 +31,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Everything that is known about one service's primary at one moment.
  *
- * @param source how the primary is found: through Sentinels, by the backends' responses to ROLE, or by hand in the
- *     registry
+ * @param source how the primary is found: through Sentinels, by the backends' responses to ROLE, by hand in the registry, or by default
  * @param master the master's name among the Sentinels; empty without Sentinels
  * @param primary the backend that is offered
  * @param sentinels the status of each Sentinel
@@ -96,6 +97,7 @@ public record PrimaryStatus(
                 switch (primaryState) {
                     case SentinelPrimaryState state -> "sentinel";
                     case RolePrimaryState byRole -> "role";
+                    case FirstListedState byDefault -> SavedPrimary.BY_DEFAULT;
                     case StaticPrimaryState byHand -> "by hand";
                 },
                 Optional.of(tracked.master()).filter(name -> !name.isEmpty()),
@@ -138,6 +140,7 @@ public record PrimaryStatus(
                     case SentinelPrimaryState state ->
                         Optional.of(state.reports().roles());
                     case RolePrimaryState byRole -> Optional.of(byRole.roles());
+                    case FirstListedState byDefault -> Optional.of(byDefault.roles());
                     case StaticPrimaryState byHand -> Optional.empty();
                 };
         connections.stream()

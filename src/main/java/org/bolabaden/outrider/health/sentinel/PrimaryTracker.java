@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.FirstListedState;
 import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds one {@link PrimaryState} for each service that has a primary. Safe for use by several threads. */
 public final class PrimaryTracker {
     private final Map<ServiceName, SavedPrimary> saved;
+    private Set<ServiceName> formerPools = Set.of();
     private volatile Map<ServiceName, PrimaryState> states = Map.of();
 
     /**
@@ -47,6 +49,11 @@ public final class PrimaryTracker {
         this.saved = new HashMap<>(stateFile.services());
     }
 
+    /** Records the services that name no primary, and whose backends an earlier release has all used. */
+    public synchronized void adoptPools(Set<ServiceName> pools) {
+        formerPools = pools;
+    }
+
     /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
     public synchronized void follow(Collection<SinglePrimaryService> services, Instant now) {
         Map<ServiceName, PrimaryState> next = new HashMap<>();
@@ -55,6 +62,7 @@ public final class PrimaryTracker {
         }
         states = Map.copyOf(next);
         saved.clear();
+        formerPools = Set.of();
     }
 
     private PrimaryState follow(SinglePrimaryService service, @Nullable PrimaryState before, Instant now) {
@@ -72,6 +80,15 @@ public final class PrimaryTracker {
                 yield before instanceof RolePrimaryState known
                         ? known.following(tracked)
                         : RolePrimaryState.begin(tracked, old.lastDecision(), old.history(), now);
+            }
+            case PrimaryDetectionMethod.FirstListed listed -> {
+                TrackedService tracked = withoutSentinels(service);
+                if (before instanceof FirstListedState known) {
+                    yield known.following(tracked, listed.first());
+                }
+                SavedPrimary old = saved(service.service(), SavedPrimary.BY_DEFAULT);
+                FirstListedState state = FirstListedState.begin(tracked, listed.first(), old, now);
+                yield old.listed().isEmpty() && formerPools.contains(service.service()) ? state.pooled() : state;
             }
             case PrimaryDetectionMethod.Named named ->
                 new StaticPrimaryState(
@@ -138,6 +155,9 @@ public final class PrimaryTracker {
          */
         public boolean matters() {
             return !before.lastDecision().equals(after.lastDecision())
+                    || (before instanceof FirstListedState was
+                            && after instanceof FirstListedState is
+                            && !was.known().equals(is.known()))
                     || before.urgent() != after.urgent()
                     || before.needsCloseWatch() != after.needsCloseWatch()
                     || !before.primary().equals(after.primary());

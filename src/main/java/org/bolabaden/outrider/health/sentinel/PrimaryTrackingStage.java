@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +21,14 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.FirstListedState;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
@@ -146,6 +150,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .toList());
     }
 
+    /** See {@link PrimaryTracker#adoptPools}. Call it before the first configuration. */
+    public void adoptPools(Set<ServiceName> formerPools) {
+        tracker.adoptPools(formerPools);
+    }
+
     /** Replaces the set of services whose primaries are tracked. */
     void follow(List<SinglePrimaryService> services) {
         trackedServices = List.copyOf(services);
@@ -222,7 +231,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .flatMap(primary -> switch (primary) {
                     case Primary.Offered offered -> Stream.of(offered.backend());
                     case Primary.Unknown unknown -> unknown.serving().stream();
-                    case Primary.Withheld withheld -> Stream.empty();
+                    case Primary.Withheld _, Primary.Pooled _ -> Stream.empty();
                 })
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -230,11 +239,15 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     /**
      * Returns the address of the service's offered primary.
      *
-     * @param service the service; empty means the only service that has a primary
+     * @param service the service; empty means the only service that names a primary
      */
     public Optional<Endpoint> offeredAt(Optional<ServiceName> service, Registry registry) {
         Map<ServiceName, Primary> all = primaries();
-        return service.or(() -> all.size() == 1 ? all.keySet().stream().findFirst() : Optional.empty())
+        List<ServiceName> named = registry.services().values().stream()
+                .filter(Service::namesPrimary)
+                .map(Service::name)
+                .toList();
+        return service.or(() -> named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty())
                 .map(all::get)
                 .flatMap(Primary::offered)
                 .flatMap(id -> registry.backends().stream()
@@ -311,10 +324,16 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return dataLoss.losses();
     }
 
-    /** Returns what would keep the next failover of a service from working. */
+    /** Returns what would keep the next failover of a service from working, and where the default choice is in doubt. */
     @Override
     public List<Cause> causes(Instant now) {
-        return failovers.causes();
+        List<Cause> causes = new ArrayList<>(failovers.causes());
+        for (PrimaryState state : inForce.states().values()) {
+            if (state instanceof FirstListedState listed) {
+                FirstListedDiagnostics.of(listed, connector.servers(), now).ifPresent(causes::add);
+            }
+        }
+        return causes;
     }
 
     public SentinelMetrics metrics() {

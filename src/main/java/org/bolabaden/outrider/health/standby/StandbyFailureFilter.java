@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.RoleChecks;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
@@ -60,7 +61,8 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
         fall = running.settings().healthChecks().consecutiveFailures();
         services = running.registry().services().values().stream()
                 .filter(service -> service.backends().size() > 1
-                        && !service.hasSingleActiveBackend()
+                        && (!service.hasSingleActiveBackend()
+                                || service.firstListed().isPresent())
                         && service.readsOf().isEmpty()
                         && service.route().isEmpty())
                 .collect(Collectors.toMap(Service::name, service -> service));
@@ -109,7 +111,7 @@ public final class StandbyFailureFilter implements ProbeListener, Stage {
                 .filter(reason -> !reason.kind().equals(FailureReason.Kind.HAPROXY))
                 .isEmpty();
         boolean aboutHealth = DatabaseRoleCheckRecognizer.asksForHealth(backend.check()) && !result.passed();
-        if (!DatabaseRoleCheckRecognizer.byFiles(service)
+        if (!RoleChecks.choosesByRole(service)
                 .orElseGet(() -> !aboutHealth
                         && report.filter(reported -> detector.asksRole(backend, reported))
                                 .isPresent())) {

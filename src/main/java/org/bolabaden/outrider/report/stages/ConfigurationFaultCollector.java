@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
@@ -13,6 +14,7 @@ import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileW
 import org.bolabaden.outrider.config.registry.load.warnings.PortConflictWarning;
 import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
@@ -104,7 +106,8 @@ final class ConfigurationFaultCollector {
                     "its runtime socket has not been read yet",
                     now));
         }
-        stages.services().services().values().forEach(found::addOwnPort);
+        Set<BackendId> primaries = stages.primaries().serving();
+        stages.services().services().values().forEach(service -> found.addOwnPort(service, primaries));
         found.causes.addAll(FirewalledPorts.causes(
                 stages.registry().directory(), stages.services().services().values(), now));
         return found.causes;
@@ -179,10 +182,10 @@ final class ConfigurationFaultCollector {
 
     /**
      * Reports a service whose port a local server holds, but only if it has a primary: its clients would write to a
-     * replica once the primary moves. For other services it may be intended.
+     * replica once the primary moves. Without a named primary, the local server is reported while it is not the one in use. For a pool it may be intended.
      */
-    private void addOwnPort(Service service) {
-        if (service.primary().isEmpty()) {
+    private void addOwnPort(Service service, Set<BackendId> primaries) {
+        if (service.primary().isEmpty() || (!service.namesPrimary() && primaries.containsAll(service.ownBinds()))) {
             return;
         }
         PortConflictWarning.of(service)

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {
     private static final int MAX_MESSAGE = 200;
+    private static final String REFUSED = "refused: ";
     private static final String REFUSED_LOGIN = "authentication failed";
 
     private ConnectionError() {}
@@ -20,6 +21,11 @@ public final class ConnectionError {
     /** Returns true if that description says that the server has refused the login. */
     public static boolean isRefusedLogin(String why) {
         return why.startsWith(REFUSED_LOGIN);
+    }
+
+    /** Returns true if that description says that a Redis server has refused the login or a command. */
+    public static boolean isRefusal(String why) {
+        return isRefusedLogin(why) || why.startsWith(REFUSED);
     }
 
     /** Returns one printable line that describes the failure. */
@@ -37,7 +43,7 @@ public final class ConnectionError {
                     when refusal.isOfLogin() ->
                         REFUSED_LOGIN + " (" + refusal.code() + "): check that the password file has the right"
                                 + " password";
-                    case RedisErrorReplyException refusal -> "refused: " + text;
+                    case RedisErrorReplyException refusal -> REFUSED + text;
                     case NoSuchFileException none -> ConfigExcerptRedactor.missing(Path.of(text)) + " does not exist";
                     case AccessDeniedException none -> text + " may not be read";
                     case SSLException broken -> "TLS: " + text;

@@ -40,6 +40,7 @@ class RenderedTcpTrafficTest {
                 tcp:
                   web:
                     port: %d
+                    balance: roundrobin
                     check: {type: http , path: "/it's?", expect: {status: "200-399,404"}}
                     backends: [{host: localhost, port: %d}, {host: 127.0.0.2, port: %d}]
                 """.formatted(tcpPort, localPort, web.peer.port()))) {

@@ -55,7 +55,7 @@ class OutputUpdateLoopTest {
                 version: 1
                 tcp:
                   redis: {port: 6379, primary: role, backends: [{host: node1, port: 1}, {host: node2, port: 1}]}
-                  web: {port: 80, backends: [{host: node1, port: 2}, {host: node2, port: 2}]}
+                  web: {port: 80, balance: roundrobin, backends: [{host: node1, port: 2}, {host: node2, port: 2}]}
                 """);
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         settings = configDirectory.settings();

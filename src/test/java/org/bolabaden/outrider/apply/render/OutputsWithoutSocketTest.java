@@ -56,7 +56,7 @@ class OutputsWithoutSocketTest {
         Files.writeString(directory.resolve("services.yaml"), """
                 tcp:
                   redis: {port: 6379, primary: role, backends: [node1:1, node2:1]}
-                  web: {port: 80, backends: [%s]}
+                  web: {port: 80, balance: roundrobin, backends: [%s]}
                 """.formatted(webBackends));
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         Registry registry = configDirectory.registry(configDirectory.settings());

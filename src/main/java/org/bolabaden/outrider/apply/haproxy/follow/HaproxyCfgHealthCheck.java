@@ -15,9 +15,9 @@ import org.bolabaden.outrider.apply.haproxy.cfg.SupportedHealthChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnimportedConfigLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
+import org.bolabaden.outrider.config.registry.RoleChecks;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
 
 /** What haproxy.cfg says of one backend's health check and servers. It has no effects, and is not thread-safe. */
 final class HaproxyCfgHealthCheck {
@@ -47,8 +47,7 @@ final class HaproxyCfgHealthCheck {
                 .isPresent();
         namesRole = lines.take(ASKS).stream()
                 // A Host header may have any word.
-                .anyMatch(line ->
-                        DatabaseRoleCheckRecognizer.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
+                .anyMatch(line -> RoleChecks.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
         ServerCheckOptions defaults = ServerCheckOptions.NONE;
         for (ProxySection.Line line : lines.rest()) {
             switch (line.word(0)) {

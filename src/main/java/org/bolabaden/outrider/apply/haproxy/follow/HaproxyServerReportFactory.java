@@ -9,6 +9,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Layer7CheckFailure;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.RoleChecks;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
 
@@ -113,7 +114,7 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
                     ? HaproxyServerReport.Purpose.PERHAPS_ROLE
                     : HaproxyServerReport.Purpose.HEALTH;
         }
-        return server.checkPort() == DatabaseRoleCheckRecognizer.PATRONI_PORT
+        return server.checkPort() == RoleChecks.PATRONI_PORT
                 ? HaproxyServerReport.Purpose.PATRONI
                 : HaproxyServerReport.Purpose.PERHAPS_ROLE;
     }

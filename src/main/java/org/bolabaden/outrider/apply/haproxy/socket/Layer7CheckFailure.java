@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.util.Optional;
-import org.bolabaden.outrider.health.standby.DatabaseRoleCheckRecognizer;
+import org.bolabaden.outrider.config.registry.RoleChecks;
 
 /**
  * What HAProxy tells of a check that has failed at layer 7. Its text is not kept, since it may repeat a server's
@@ -25,7 +25,7 @@ public record Layer7CheckFailure(
         return Optional.of(new Layer7CheckFailure(
                 (int) row.number("check_code"),
                 inScript,
-                inScript && DatabaseRoleCheckRecognizer.namesRole(text),
+                inScript && RoleChecks.namesRole(text),
                 inScript && (text.contains("(expect regex") || text.contains("(expect binary")),
                 text.isBlank() && status.startsWith("*") && !status.contains("STS")));
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -31,7 +32,13 @@ record SavedRegistryStore(Path directory) {
     private static final StateFile<Description> DESCRIPTION = StateFile.of(Description.class, "a generation");
 
     @RegisterForReflection
-    private record Description(int number, String version, Instant since, String configuration, String source)
+    private record Description(
+            int number,
+            String version,
+            Instant since,
+            String configuration,
+            String source,
+            Optional<Boolean> oneBackend)
             implements JsonRecord {}
 
     /**
@@ -40,8 +47,16 @@ record SavedRegistryStore(Path directory) {
      * @param at its directory
      * @param configuration the absolute path of the configuration directory that it was loaded from
      * @param source the name of its first file
+     * @param oneBackend whether the release that saved it had the {@link OneBackendRule}
      */
-    record Stored(Path at, int number, String version, Instant since, String configuration, String source) {}
+    record Stored(
+            Path at,
+            int number,
+            String version,
+            Instant since,
+            String configuration,
+            String source,
+            boolean oneBackend) {}
 
     /** Returns all generations, the newest first. Directories that are not generations are skipped. */
     List<Stored> list() throws IOException {
@@ -68,7 +83,13 @@ record SavedRegistryStore(Path directory) {
             write(
                     next,
                     loaded,
-                    new Description(number, loaded.registry().version(), since, configuration, loaded.source()));
+                    new Description(
+                            number,
+                            loaded.registry().version(),
+                            since,
+                            configuration,
+                            loaded.source(),
+                            Optional.of(true)));
             Files.move(next, directory.resolve("%04d".formatted(number)), StandardCopyOption.ATOMIC_MOVE);
             DurableDirectory.flush(directory);
         } finally {
@@ -103,7 +124,8 @@ record SavedRegistryStore(Path directory) {
                         saved.version(),
                         saved.since(),
                         saved.configuration(),
-                        saved.source()));
+                        saved.source(),
+                        saved.oneBackend().orElse(false)));
     }
 
     // Returns the number for the next saved registry. Damaged ones count too, so that no number is used twice.

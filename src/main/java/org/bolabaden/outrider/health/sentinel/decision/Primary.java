@@ -47,4 +47,7 @@ public sealed interface Primary {
      * @param since when the last primary was withdrawn
      */
     record Withheld(Instant since, String reason) implements Primary {}
+
+    /** The backends stay the pool that they were, until the operator says which one has the data. */
+    record Pooled(String reason) implements Primary {}
 }

@@ -7,7 +7,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
-public sealed interface PrimaryState permits SentinelPrimaryState, RolePrimaryState, StaticPrimaryState {
+public sealed interface PrimaryState
+        permits SentinelPrimaryState, RolePrimaryState, StaticPrimaryState, FirstListedState {
     /** Returns the state after one more observation. */
     default PrimaryState next(SentinelObservation observation) {
         return this;

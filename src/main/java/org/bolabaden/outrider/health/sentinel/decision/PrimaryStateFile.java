@@ -3,6 +3,7 @@ package org.bolabaden.outrider.health.sentinel.decision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -38,9 +39,9 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
         return decisions().equals(other.decisions());
     }
 
-    private Map<ServiceName, LastPrimaryDecision> decisions() {
-        Map<ServiceName, LastPrimaryDecision> all = new HashMap<>();
-        services.forEach((name, saved) -> all.put(name, saved.lastDecision()));
+    private Map<ServiceName, List<Object>> decisions() {
+        Map<ServiceName, List<Object>> all = new HashMap<>();
+        services.forEach((name, saved) -> all.put(name, List.of(saved.lastDecision(), saved.listed())));
         return all;
     }
 

@@ -44,7 +44,8 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
             boolean byVotes,
             String proof,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Stale> stale,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PastFailover> failovers) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PastFailover> failovers,
+            Optional<Listed> listed) {
         static OfService of(SavedPrimary saved) {
             LastPrimaryDecision current = saved.lastDecision();
             return new OfService(
@@ -61,7 +62,8 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
                                             entry.getKey().host(),
                                             entry.getKey().port()))
                                     .toList(),
-                    saved.failovers().stream().map(PastFailover::of).toList());
+                    saved.failovers().stream().map(PastFailover::of).toList(),
+                    saved.listed().map(Listed::of));
         }
 
         SavedPrimary toPrimary(ServiceName service) {
@@ -72,7 +74,8 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
                     source,
                     new LastPrimaryDecision(
                             primary.map(Server::toEndpoint), new Epoch(epoch), since, byVotes, proof, former),
-                    failovers.stream().map(one -> one.toFailover(service)).toList());
+                    failovers.stream().map(one -> one.toFailover(service)).toList(),
+                    listed.map(Listed::toServers));
         }
     }
 
@@ -87,6 +90,35 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
     }
 
     record Stale(long epoch, String host, int port) {}
+
+    record Listed(Server first, List<Other> others, boolean pooled) {
+        static Listed of(ListedServers known) {
+            return new Listed(
+                    Server.of(known.first()),
+                    new TreeMap<>(known.others())
+                            .entrySet().stream()
+                                    .map(other -> new Other(
+                                            Server.of(other.getKey()),
+                                            other.getValue().word()))
+                                    .toList(),
+                    known.pooled());
+        }
+
+        ListedServers toServers() {
+            return new ListedServers(
+                    first.toEndpoint(),
+                    others.stream()
+                            .collect(Collectors.toMap(
+                                    other -> other.server().toEndpoint(), Other::toRelation, (one, _) -> one)),
+                    pooled);
+        }
+    }
+
+    record Other(Server server, String relation) {
+        ListedServers.Relation toRelation() {
+            return LowerCaseEnum.of(ListedServers.Relation.values(), relation).orElse(ListedServers.Relation.RIVAL);
+        }
+    }
 
     record PastFailover(
             Optional<Server> from,

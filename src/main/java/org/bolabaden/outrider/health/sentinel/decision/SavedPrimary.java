@@ -10,13 +10,24 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param source how the primary was found, such as {@code sentinel redis-main}; a decision from another source is
  *     ignored
  * @param failovers the recent failovers, the newest last
+ * @param listed what is known of the backends, if the service names no primary
  */
 public record SavedPrimary(
-        ServiceName service, String source, LastPrimaryDecision lastDecision, List<Failover> failovers) {
+        ServiceName service,
+        String source,
+        LastPrimaryDecision lastDecision,
+        List<Failover> failovers,
+        Optional<ListedServers> listed) {
+    public static final String BY_DEFAULT = "default";
     public static final String BY_ROLE = "role";
 
     public SavedPrimary {
         failovers = List.copyOf(failovers);
+    }
+
+    public SavedPrimary(
+            ServiceName service, String source, LastPrimaryDecision lastDecision, List<Failover> failovers) {
+        this(service, source, lastDecision, failovers, Optional.empty());
     }
 
     public static SavedPrimary of(PrimaryState state) {
@@ -24,7 +35,8 @@ public record SavedPrimary(
                 state.tracked().service(),
                 source(state),
                 state.lastDecision(),
-                state.history().all());
+                state.history().all(),
+                state instanceof FirstListedState byDefault ? Optional.of(byDefault.known()) : Optional.empty());
     }
 
     public static String bySentinels(String master) {
@@ -39,6 +51,7 @@ public record SavedPrimary(
         return switch (primaryState) {
             case SentinelPrimaryState state -> bySentinels(state.tracked().master());
             case RolePrimaryState _ -> BY_ROLE;
+            case FirstListedState _ -> BY_DEFAULT;
             case StaticPrimaryState _ -> "by hand";
         };
     }

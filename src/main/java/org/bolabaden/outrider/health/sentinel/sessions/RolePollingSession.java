@@ -217,8 +217,12 @@ final class RolePollingSession {
         if (attempt != generation || closed) {
             return;
         }
+        boolean reached = connection != null || why instanceof RedisProtocolException;
         hangUp();
         listener.down(this, ConnectionError.why(why));
+        if (reached && listener.givesUp(this, why)) {
+            return;
+        }
         Duration max = why instanceof RedisProtocolException
                 ? MAX_WAIT_AFTER_PROTOCOL_ERROR
                 : urgent ? MAX_URGENT_WAIT : MAX_WAIT;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,8 @@ import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnector;
+import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * other server. Confined to its event loop; any thread may read the snapshots.
  */
 final class RolePollingSessions {
+    // A server that hangs up or stays silent this often is taken for another program.
+    private static final int MAX_UNANSWERED = 3;
+
     private final RedisConnector connector;
     private final HostResolver resolver;
     private final SentinelObservationBuffer buffer;
@@ -48,10 +54,31 @@ final class RolePollingSessions {
         private Instant since;
         private boolean up;
         private @Nullable String reason;
+        private boolean isRedis;
+        private int unanswered;
 
         private Server(RolePollingSession session, Instant now) {
             this.session = session;
             this.since = now;
+        }
+
+        /** Returns true if neither the files nor a response have shown that the server is a Redis. */
+        private boolean isInDoubt() {
+            return !isRedis
+                    && services.values().stream()
+                            .allMatch(service -> service.source() instanceof PrimaryDetectionMethod.FirstListed listed
+                                    && !listed.isRedis());
+        }
+
+        private boolean isGivenUp() {
+            return unanswered >= MAX_UNANSWERED;
+        }
+
+        private void resume() {
+            if (isGivenUp() && !isInDoubt()) {
+                unanswered = 0;
+                session.connect();
+            }
         }
     }
 
@@ -81,6 +108,7 @@ final class RolePollingSessions {
             }
             server.services.clear();
             server.services.putAll(services);
+            server.resume();
             server.session.setPace(
                     services.keySet().stream().anyMatch(urgent::contains),
                     offered.containsKey(target.address()),
@@ -125,6 +153,8 @@ final class RolePollingSessions {
                         LoginUse.WHERE_TAKEN));
             case PrimaryDetectionMethod.ByRole byRole ->
                 Optional.of(new ConnectionTarget(address, byRole.login(), byRole.tls(), LoginUse.WHERE_TAKEN));
+            case PrimaryDetectionMethod.FirstListed listed ->
+                listed.asking().flatMap(byRole -> target(byRole, address));
             case PrimaryDetectionMethod.Named named -> Optional.empty();
         };
     }
@@ -145,9 +175,34 @@ final class RolePollingSessions {
                         new SentinelObservation.Answered(now, session.target().address(), canonical, asked)));
             });
             if (!server.up) {
+                confirmRedis(server);
                 setStatus(server, true, null);
             }
         });
+    }
+
+    /** One Redis server shows that the other backends of its services are Redis servers too. */
+    private void confirmRedis(Server confirmed) {
+        for (Server server : List.copyOf(servers.values())) {
+            if (!Collections.disjoint(server.services.keySet(), confirmed.services.keySet())) {
+                server.isRedis = true;
+                server.resume();
+            }
+        }
+    }
+
+    /** Records that a server has taken the connection and told no role. Returns true if it is to be left alone. */
+    boolean givesUp(RolePollingSession session, Throwable why) {
+        Optional<Server> doubted = of(session).filter(Server::isInDoubt);
+        doubted.ifPresent(server -> {
+            switch (why) {
+                case RedisErrorReplyException _ -> confirmRedis(server);
+                case RedisProtocolException _ -> server.unanswered = MAX_UNANSWERED;
+                default -> server.unanswered++;
+            }
+            publishStatus();
+        });
+        return doubted.filter(Server::isGivenUp).isPresent();
     }
 
     /** Records new info that an offered primary has reported about itself. */
@@ -201,7 +256,8 @@ final class RolePollingSessions {
 
     private void publishStatus() {
         List<RedisConnectionStatus> all = new ArrayList<>();
-        servers.values()
+        servers.values().stream()
+                .filter(server -> !server.isGivenUp())
                 .forEach(server -> all.add(new RedisConnectionStatus(
                         server.session.target().address(),
                         new HashSet<>(server.services.keySet()),

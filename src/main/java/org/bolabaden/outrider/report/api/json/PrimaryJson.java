@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.sentinel.decision.Primary.Offered;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Pooled;
 import org.bolabaden.outrider.health.sentinel.decision.Primary.Unknown;
 import org.bolabaden.outrider.health.sentinel.decision.Primary.Withheld;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
@@ -24,7 +25,7 @@ public final class PrimaryJson {
      * The primary of a service.
      *
      * @param state {@code offered}, {@code withheld} or {@code unknown}
-     * @param source how it is determined: {@code by hand}, {@code role} or "sentinel"
+     * @param source how it is determined: {@code by hand}, {@code role}, "sentinel" or {@code default}
      * @param master the name under which the Sentinels monitor it
      * @param backend the backend that is offered as the primary
      * @param since since when it is offered or withheld
@@ -92,7 +93,7 @@ public final class PrimaryJson {
                 switch (primary) {
                     case Offered offered -> Optional.of(offered.since());
                     case Withheld withheld -> Optional.of(withheld.since());
-                    case Unknown unknown -> Optional.empty();
+                    case Unknown _, Pooled _ -> Optional.empty();
                 },
                 primary instanceof Offered offered ? offered.epoch().map(Epoch::value) : Optional.empty(),
                 primary.reason(),
@@ -105,7 +106,7 @@ public final class PrimaryJson {
         return switch (status.primary()) {
             case Offered offered -> "offered";
             case Withheld withheld -> "withheld";
-            case Unknown unknown -> "unknown";
+            case Unknown _, Pooled _ -> "unknown";
         };
     }
 

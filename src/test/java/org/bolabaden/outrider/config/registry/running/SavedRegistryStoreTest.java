@@ -2,6 +2,7 @@ package org.bolabaden.outrider.config.registry.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class SavedRegistryStoreTest {
     }
 
     @Test
-    void aGenerationIsDescribedAsTheReleaseDescribedIt() throws Exception {
+    void aGenerationIsDescribedAsTheReleaseDescribedItAndMarked() throws Exception {
         Path release = Released.release("0946195");
         SavedRegistryStore.Stored first =
                 new SavedRegistryStore(release.resolve("state/registry")).list().getLast();
@@ -54,6 +55,8 @@ class SavedRegistryStoreTest {
         new SavedRegistryStore(scratch).add(directory.load(directory.settings()), first.since(), first.configuration());
 
         assertThat(scratch.resolve("0001/generation.json"))
-                .hasSameBinaryContentAs(first.at().resolve("generation.json"));
+                .hasContent(contentOf(first.at().resolve("generation.json").toFile())
+                        .replace("}", ",\"one_backend\":true}"));
+        assertThat(first.oneBackend()).isFalse();
     }
 }

@@ -2,10 +2,12 @@ package org.bolabaden.outrider.config.registry.load.services;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
@@ -37,7 +39,30 @@ record PrimaryDetectionSettingsParser(NodeLookup lookup, ErrorCollector errors) 
                         choice.value().equals(Choice.ROLE) ? Optional.of(byRole(check)) : named(choice, backends)));
     }
 
-    private static PrimaryDetectionMethod byRole(HealthCheckDefinition check) {
+    /** Returns the service with the primary that {@link OneBackendRule} gives it, if that applies. */
+    static Service withDefault(Service service) {
+        return OneBackendRule.firstOf(service)
+                .map(first -> service.withPrimary(Optional.of(new PrimaryDetectionMethod.FirstListed(
+                        first.id(), asking(service, first), redis(first.check()).isPresent()))))
+                .orElse(service);
+    }
+
+    private static Optional<PrimaryDetectionMethod.ByRole> asking(Service service, Backend first) {
+        HealthCheckDefinition check = first.check();
+        if (redis(check).isPresent()) {
+            return Optional.of(byRole(check));
+        }
+        boolean atItsPort = !check.common().elsewhere();
+        boolean otherProtocol = first.protocol().proxyProtocol() > 0
+                || !service.hosts().isEmpty()
+                || (atItsPort && Set.of("http", "grpc", "dns").contains(check.type()));
+        return otherProtocol
+                ? Optional.empty()
+                : Optional.of(new PrimaryDetectionMethod.ByRole(
+                        Optional.empty(), check.tls().filter(_ -> atItsPort).orElse(HealthCheckTlsSettings.OFF)));
+    }
+
+    private static PrimaryDetectionMethod.ByRole byRole(HealthCheckDefinition check) {
         Optional<HealthCheckDefinition.Redis> redisCheck = redis(check);
         return new PrimaryDetectionMethod.ByRole(
                 redisCheck.flatMap(HealthCheckDefinition.Redis::login),

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.HaproxyBackendOverride;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
@@ -126,6 +127,7 @@ public final class RegistryAssembler {
         LocalInterfaceAddresses machine = LocalInterfaceAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
         ProxyLoopDetector loops = ProxyLoopDetector.here(settings, machine::has);
+        boolean usesOneBackend = OneBackendRule.holdsOn(settings);
         Map<ServiceName, Service> built = new LinkedHashMap<>();
         for (RegistrySection section : RegistrySection.values()) {
             services.stream()
@@ -133,6 +135,7 @@ public final class RegistryAssembler {
                             service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
                     .takeWhile(_ -> !checkMemory.isExhausted())
                     .forEach(service -> build(service, lookup, built)
+                            .map(made -> usesOneBackend ? PrimaryDetectionSettingsParser.withDefault(made) : made)
                             .map(made -> made.withPortConflicts(loops.among(made)))
                             .ifPresent(made -> {
                                 SiteSchema.verify(made, service.keys(), errors);

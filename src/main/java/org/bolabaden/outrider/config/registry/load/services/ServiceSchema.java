@@ -58,7 +58,8 @@ final class ServiceSchema {
     static final Key<BalanceAlgorithm> BALANCE = Key.optional(
                     "balance",
                     ScalarSchemas.word("a load-balancing algorithm", BalanceAlgorithm.class),
-                    "How new requests or sessions are spread.")
+                    "How new requests or sessions are spread. Without this key, a tcp service"
+                            + " [uses one backend](services.md#several-backends-of-a-tcp-service).")
             .byDefault(BalanceAlgorithm.ROUNDROBIN, BalanceAlgorithm.ROUNDROBIN.key());
     static final Key<DeclaredHealthCheck> CHECK =
             Key.optional("check", CheckSchema.SCHEMA, "How the backends are checked. What is left out is inherited.");

@@ -273,7 +273,7 @@ public final class SiteSchema {
                     "TLS options apply neither to plain HTTP nor to wildcard hosts, expected full host names"
                             + " and 'required: true'");
         }
-        if (service.primary().isPresent()) {
+        if (service.namesPrimary()) {
             refuse.accept(
                     MAX_SESSIONS,
                     "would leave clients queued for the former primary after a failover, expected maxclients in Redis instead");

@@ -34,9 +34,7 @@ public final class ConfigurationWarnings {
     /** Returns one line for each warning. Each line begins with the path of the key. */
     public static List<String> of(NodeSettings settings, Registry registry) {
         ConfigurationWarnings warnings = new ConfigurationWarnings();
-        registry.services().values().stream()
-                .filter(service -> service.primary().isPresent())
-                .forEach(warnings::check);
+        registry.services().values().stream().filter(Service::namesPrimary).forEach(warnings::check);
         registry.services()
                 .values()
                 .forEach(service -> PortConflictWarning.of(service)
@@ -66,8 +64,7 @@ public final class ConfigurationWarnings {
                             "has no backends, so this node does not serve it; to find its backends from"
                                     + " container labels, add 'discovery: {}' in watcher.yaml"));
         }
-        boolean anyPrimary = registry.services().values().stream()
-                .anyMatch(service -> service.primary().isPresent());
+        boolean anyPrimary = registry.services().values().stream().anyMatch(Service::namesPrimary);
         if (anyPrimary && settings.haproxy().masterSocket().isEmpty()) {
             warnings.warn(
                     "haproxy.master_socket",
@@ -122,7 +119,7 @@ public final class ConfigurationWarnings {
             return;
         }
         List<ServiceName> primaries = registry.services().values().stream()
-                .filter(service -> service.primary().isPresent())
+                .filter(Service::namesPrimary)
                 .map(Service::name)
                 .toList();
         boolean found = redis.service().map(primaries::contains).orElse(primaries.size() == 1);
