@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.cli.change;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
@@ -138,7 +140,7 @@ final class Redeployment {
 
     private void drain(String backend) throws IOException {
         try {
-            sidecar.put(
+            JsonNode answer = sidecar.put(
                     path(backend),
                     JsonNodeFactory.instance
                             .objectNode()
@@ -146,6 +148,7 @@ final class Redeployment {
                             .put("for", MAX_DRAIN)
                             .put("move_primary", true));
             drained.add(backend);
+            DrainText.warn(terminal, ApiJsonMapper.read(answer, Drain.class));
         } catch (SidecarClient.RefusedException refused) {
             if (!options.anyway() || !refused.isConflict()) {
                 throw refused;

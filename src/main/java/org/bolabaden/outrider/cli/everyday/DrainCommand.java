@@ -56,6 +56,11 @@ public final class DrainCommand extends JsonOutputBaseCommand {
     @Option(names = "--force", description = "Drain even the last healthy backend of a service, or a primary")
     private boolean force;
 
+    @Option(
+            names = "--accept-downtime",
+            description = "Drain a node that has the last copy of a service; that copy serves until it stops")
+    private boolean acceptDowntime;
+
     @Option(names = "--move-primary", description = "Have the Redis Sentinels elect another primary first")
     private boolean movePrimary;
 
@@ -68,7 +73,7 @@ public final class DrainCommand extends JsonOutputBaseCommand {
                                 () -> misused("--timeout is '" + text + "', expected a duration such as 60s or 5m")));
         SidecarClient sidecar = sidecar();
         DrainsJson.Drain drain = ApiJsonMapper.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
-        drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
+        DrainText.warn(terminal, drain);
         if (!json()) {
             terminal.say(DrainText.sentence(drain));
             DrainText.preview(drain).ifPresent(terminal::say);
@@ -76,7 +81,14 @@ public final class DrainCommand extends JsonOutputBaseCommand {
         DrainWait.Outcome outcome = wait
                 ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.usualLimit(drain)))
                 : new DrainWait.Outcome(drain, true);
-        return tell(outcome.drain(), outcome.done(), _ -> {});
+        // Each warning about a closed site names a way by which clients may still write.
+        boolean inDoubt = wait
+                && drain.closes().isPresent()
+                && !drain.warnings().orElse(List.of()).isEmpty();
+        if (inDoubt && outcome.done()) {
+            terminal.remark("outrider: clients may still reach the site's containers, as said above");
+        }
+        return tell(outcome.drain(), outcome.done() && !inDoubt, _ -> {});
     }
 
     private ObjectNode request() {
@@ -88,6 +100,9 @@ public final class DrainCommand extends JsonOutputBaseCommand {
         // These fields are sent only when set, because a sidecar of an earlier release does not know them.
         if (message != null) {
             request.put("message", message);
+        }
+        if (acceptDowntime) {
+            request.put("accept_downtime", true);
         }
         return movePrimary ? request.put("move_primary", true) : request;
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 
@@ -43,7 +44,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
             if (waited.compareTo(timeout) >= 0) {
                 printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; "
                         + (DrainText.isDryRun(drain) ? "a dry run moves no client" : "the drain stays in force")));
-                if (drain.closes().isPresent() && DrainText.sessions(drain) > 0) {
+                if (started.closes().isPresent() && DrainText.sessions(drain) > 0) {
                     printResult(
                             "WebSockets and streams last until the application ends them: stop or restart its containers, and repeat this command");
                 }
@@ -74,11 +75,16 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
                 .filter(one -> one.kind().equals(started.kind()) && one.by().equals(started.by()))
                 .toList();
         return own.stream()
-                .filter(one -> site(one).isPresent() && site(one).equals(site(started)) && !DrainText.isOut(one))
+                .filter(one -> site(started).filter(site -> isPartOf(site, one)).isPresent() && !DrainText.isOut(one))
                 .findFirst()
                 .or(() -> own.stream()
                         .filter(one -> one.target().equals(started.target()))
                         .findFirst());
+    }
+
+    private static boolean isPartOf(String site, Drain drain) {
+        return site(drain).equals(Optional.of(site))
+                || drain.reason().equals(Optional.of(MaintenancePageSettings.reasonOfPorts(site)));
     }
 
     private static Optional<String> site(Drain drain) {

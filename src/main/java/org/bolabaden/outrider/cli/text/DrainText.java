@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.DrainsJson.DrainThere;
@@ -25,6 +26,11 @@ public final class DrainText {
                         : drain.forced() ? ", forced" : "")
                 + (drain.by().isEmpty() ? "" : ", by " + drain.by())
                 + (isDryRun(drain) ? " (dry run: HAProxy is not changed)" : "");
+    }
+
+    /** Prints what the sidecar said when it began the drain. */
+    public static void warn(Terminal terminal, Drain drain) {
+        drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
     }
 
     /** Returns true if the drain is saved, and not applied to HAProxy. */

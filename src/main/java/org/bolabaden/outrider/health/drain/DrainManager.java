@@ -163,10 +163,9 @@ public final class DrainManager implements FailedWriteRetrier {
         synchronized (changing) {
             Instant now = clock.instant();
             DrainImpact impact = DrainImpact.of(target, inForce(now), input);
-            if (!request.forced() && !impact.isNothing()) {
-                throw new DrainRefusedException(target, impact);
-            }
-            return start(newDrain(target, request, now), impact.isNothing() ? "" : "; forced, although " + impact);
+            refuse(target, impact.beyond(request));
+            String agreed = request.forced() ? "; forced, although " : "; accepted, although ";
+            return start(newDrain(target, request, now), impact.isNothing() ? "" : agreed + impact);
         }
     }
 
@@ -209,9 +208,15 @@ public final class DrainManager implements FailedWriteRetrier {
      */
     public void refuseIfLast(DrainTarget target, DrainRequest request, DrainImpact.Input input)
             throws DrainRefusedException {
-        DrainImpact impact =
-                DrainImpact.of(target, inForce(clock.instant()), input).withoutPrimaries();
-        if (!request.forced() && !impact.isNothing()) {
+        refuse(
+                target,
+                DrainImpact.of(target, inForce(clock.instant()), input)
+                        .withoutPrimaries()
+                        .beyond(request));
+    }
+
+    private static void refuse(DrainTarget target, DrainImpact impact) throws DrainRefusedException {
+        if (!impact.isNothing()) {
             throw new DrainRefusedException(target, impact);
         }
     }

@@ -6,7 +6,11 @@ public final class DrainRefusedException extends Exception {
 
     /** The message says what would be lost and what to do. */
     public DrainRefusedException(DrainTarget target, DrainImpact impact) {
-        super("cannot drain " + target + ": " + impact + "; with --force it is drained anyway");
+        super("cannot drain " + target + ": " + impact + "; with "
+                + (target instanceof DrainTarget.OfNode && impact.primaries().isEmpty()
+                        ? "--accept-downtime these serve until they stop and the rest is drained, or with "
+                        : "")
+                + "--force it is drained anyway");
     }
 
     /** Creates the exception for a primary that should have been moved first, and was not; nothing is drained. */

@@ -16,13 +16,15 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param forced whether it holds even if no other backend can serve
  * @param movesPrimaries whether its primaries are first moved away by a failover of their Sentinels
  * @param message the text of a site's maintenance page: one line of 1 to 200 characters
+ * @param acceptsDowntime whether the target may have last copies, which serve on unless the drain is forced
  */
 public record DrainRequest(
         Optional<String> reason,
         Optional<Duration> time,
         boolean forced,
         boolean movesPrimaries,
-        Optional<String> message) {
+        Optional<String> message,
+        boolean acceptsDowntime) {
     public static final int MAX_TEXT = 200;
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
     private static final Duration MAX_DURATION = Duration.ofDays(365);
@@ -46,7 +48,7 @@ public record DrainRequest(
 
     /** Creates a request without a message. */
     public DrainRequest(Optional<String> reason, Optional<Duration> time, boolean forced, boolean movesPrimaries) {
-        this(reason, time, forced, movesPrimaries, Optional.empty());
+        this(reason, time, forced, movesPrimaries, Optional.empty(), false);
     }
 
     private static void requireLine(String what, String text) {

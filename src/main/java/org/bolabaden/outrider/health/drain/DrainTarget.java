@@ -34,14 +34,16 @@ public sealed interface DrainTarget {
         };
     }
 
-    /**
-     * Returns true if this target includes the given backend of the service. A node's drain leaves out what is
-     * {@code single}.
-     */
+    /** Returns true if a drain of this target takes the backend out. A node's drain leaves what is {@code single} serving. */
     default boolean covers(Service service, Backend backend) {
+        return includes(service, backend)
+                && !(this instanceof OfNode && service.copyPolicy().isSingle());
+    }
+
+    /** Returns true if the given backend of the service is a part of this target. */
+    default boolean includes(Service service, Backend backend) {
         return switch (this) {
-            case OfNode of ->
-                backend.node().equals(of.node) && !service.copyPolicy().isSingle();
+            case OfNode of -> backend.node().equals(of.node);
             case OfService of -> isOf(of.service, service);
             case OfBackend of ->
                 backend.id().endpoint().equals(of.backend.endpoint()) && isOf(of.backend.service(), service);
@@ -58,7 +60,7 @@ public sealed interface DrainTarget {
                                 new OfBackend(new BackendId(name, backend.id().endpoint())))));
     }
 
-    /** Returns the backends that this target includes, in the registry's order. */
+    /** Returns the backends that this target covers, in the registry's order. */
     default List<BackendId> among(Registry registry) {
         return registry.services().values().stream()
                 .flatMap(service -> service.backends().stream()

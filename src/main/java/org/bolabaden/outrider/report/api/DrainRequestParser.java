@@ -13,9 +13,10 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Parses the options of a drain from a request's body. */
 final class DrainRequestParser {
     private static final String EXPECTED =
-            "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"move_primary\": true, \"message\": \"…\"}, all optional";
+            "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"accept_downtime\": true, \"move_primary\": true, \"message\": \"…\"}, all optional";
     private static final int MAX_SHOWN = 100;
-    private static final Set<String> FIELDS = Set.of("reason", "for", "force", "move_primary", "message");
+    private static final Set<String> FIELDS =
+            Set.of("reason", "for", "force", "accept_downtime", "move_primary", "message");
 
     private DrainRequestParser() {}
 
@@ -36,7 +37,8 @@ final class DrainRequestParser {
                 text(root, "for").map(DrainRequestParser::duration),
                 flag(root, "force"),
                 flag(root, "move_primary"),
-                text(root, "message"));
+                text(root, "message"),
+                flag(root, "accept_downtime"));
     }
 
     private static JsonNode parse(String body) {

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.jboss.logging.Logger;
 
 /**
@@ -103,10 +105,19 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
      *
      * @param unsafe is told why moving a primary may lose writes, and which clients the drain cannot move
      * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
-     *     backend, or could move no client
+     *     backend, could move no client, or would not reach the other nodes
      */
     public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
         new HaproxyDrainPrecheck(stages).check(target, request.forced(), unsafe);
+        MissingKeyWarnings missing = new MissingKeyWarnings(stages.settings(), stages.services());
+        // A redeploy goes on, since without its drain even more requests would fail.
+        if (!request.forced() && !request.reason().equals(Optional.of(RedeployAlertSuppression.REDEPLOY))) {
+            Optional<String> unshared = missing.refusalOfDrain();
+            if (unshared.isPresent()) {
+                throw new DrainRefusedException(
+                        target, unshared.get() + "; with --force it is drained on this node alone");
+            }
+        }
         Optional<SiteDrain> site = SiteDrain.of(stages, target, request, unsafe);
         if (request.movesPrimaries()) {
             if (stages.settings().haproxy().observed()) {
@@ -119,7 +130,7 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
         Drain drain = site.isPresent()
                 ? site.get().close(request, impactInput(), unsafe)
                 : stages.drains().add(target, request, impactInput());
-        new MissingKeyWarnings(stages.settings(), stages.services()).ofDrain().ifPresent(unsafe);
+        missing.ofDrain().ifPresent(unsafe);
         awaitNewPlan();
         return drain;
     }
@@ -145,6 +156,12 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
         Predicate<BackendId> leaving = Set.copyOf(target.among(stages.services()))::contains;
         try {
             for (ServiceName service : stages.primaries().offeredAmong(leaving)) {
+                if (stages.services()
+                        .service(service)
+                        .filter(Service::namesPrimary)
+                        .isEmpty()) {
+                    continue;
+                }
                 Optional<String> fault = stages.primaries().move(service, leaving, forced, unsafe);
                 if (fault.isPresent()) {
                     throw new DrainRefusedException(target, fault.get());
@@ -180,6 +197,9 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
                     stages.drains().remove(new DrainTarget.OfService(service));
                 }
             });
+            if (ended != null) {
+                SiteDrain.openPorts(stages, ended.site());
+            }
             awaitNewPlan();
         }
         return was;

@@ -14,7 +14,6 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
@@ -24,11 +23,12 @@ import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
 /**
- * Closes a site that an operator drains by its name: every service at its host, and at its container's name with or
- * without www.
+ * Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www, and its container's TCP ports.
  */
 record SiteDrain(Stages stages, Service site) {
 
@@ -84,12 +84,22 @@ record SiteDrain(Stages stages, Service site) {
         }
         closing.stream().filter(other -> !other.name().equals(site.name())).forEach(other -> close(other, request));
         Drain drain = close(site, request);
-        Set<ServiceName> closed = stages.drains().inForce().closures().keySet();
-        closing.stream()
+        List<Service> neighbours = closing.stream()
                 .flatMap(service -> ofSameContainer(service).stream())
-                .map(Service::name)
                 .distinct()
-                .filter(other -> !closed.contains(other))
+                .toList();
+        // A bad release has a site closed to show its page, and not to stop its writes.
+        if (!request.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE)) {
+            closePorts(neighbours, request, input);
+        }
+        Drains inForce = stages.drains().inForce();
+        neighbours.stream()
+                .filter(other -> other.section() == RegistrySection.TCP
+                        ? inForce.of(new DrainTarget.OfService(other.name()))
+                                .filter(Drain::forced)
+                                .isEmpty()
+                        : !inForce.closures().containsKey(other.name()))
+                .map(Service::name)
                 .forEach(other -> warnings.accept(other
                         + " leads to the same container, and stays open;"
                         + " drain it too to keep all clients out"));
@@ -98,6 +108,32 @@ record SiteDrain(Stages stages, Service site) {
                 .forEach(passthrough -> warnings.accept("the TCP router of "
                         + passthrough.service().name() + " stays open; stop its container to close it"));
         return drain;
+    }
+
+    /** Drains the tcp services of the site's containers, but for those that an operator has drained by their name. */
+    private void closePorts(List<Service> neighbours, DrainRequest request, DrainImpact.Input input)
+            throws DrainRefusedException {
+        Optional<String> reason =
+                Optional.of(MaintenancePageSettings.reasonOfPorts(site.name().value()));
+        for (Service port : neighbours) {
+            DrainTarget target = new DrainTarget.OfService(port.name());
+            if (port.section() == RegistrySection.TCP
+                    && stages.drains()
+                            .inForce()
+                            .of(target)
+                            .map(Drain::reason)
+                            .orElse(reason)
+                            .equals(reason)) {
+                stages.drains().add(target, new DrainRequest(reason, request.time(), true, false), input);
+            }
+        }
+    }
+
+    /** Ends the drains of the tcp services that were closed with the site. */
+    static void openPorts(Stages stages, String site) {
+        stages.drains().inForce().all().stream()
+                .filter(drain -> drain.reason().equals(Optional.of(MaintenancePageSettings.reasonOfPorts(site))))
+                .forEach(drain -> stages.drains().remove(drain.target()));
     }
 
     private Set<String> closedHosts() {

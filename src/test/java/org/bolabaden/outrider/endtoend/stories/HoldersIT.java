@@ -251,7 +251,14 @@ class HoldersIT {
         awaitAnswers(VAULT, "birch");
         try (OpenSessions withLedger = sessionsWithLedgerOn(birch);
                 OpenSessions withVault = new OpenSessions(fleet, "vault", "vault-passed")) {
-            Pki.Programs.Ended drained = birch.outrider().run("drain", "birch");
+            assertThat(birch.outrider().run("drain", "birch").text())
+                    .contains(
+                            "no other copy can take over",
+                            "vault.example.org",
+                            "vault-site.example.org",
+                            "vault-passed.example.org")
+                    .doesNotContain("ledger");
+            Pki.Programs.Ended drained = birch.outrider().run("drain", "birch", "--accept-downtime");
 
             assertThat(drained.exit()).as(drained.text()).isZero();
             Reports.eventually(() -> assertThat(withLedger.open()).isEmpty());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetClient;
@@ -19,6 +21,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
 import org.bolabaden.outrider.endtoend.rig.Operator;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
@@ -110,8 +113,12 @@ class UpkeepIT {
                 "exec \"$@\" --message \"$(cat $0)\"",
                 birch.write("message", MESSAGE).toString()));
         command.addAll(birch.outrider().command("drain", "wiki.example.org", "--reason", "migration", "--wait"));
-        String said = Commands.on(fleet, birch.name(), command).text();
+        Pki.Programs.Ended closed = Commands.on(fleet, birch.name(), command);
+        String said = closed.text();
 
+        assertThat(closed.exit())
+                .as("another name still leads to the container")
+                .isOne();
         assertThat(said)
                 .contains("closed for clients", "no session is left", "docs.example.org leads to the same container");
         assertClosed(ClientRequest.of(wiki).by("POST"));
@@ -182,6 +189,55 @@ class UpkeepIT {
         awaitPage(url, "closed for a short while");
         birch.outrider().run("undrain", "written.example.org");
         awaitOpen(url);
+    }
+
+    @Test
+    void theOnlyCopyOfASiteAndItsPortIsNamedBeforeItsNodeIsDrainedAndClosesAsAWhole() {
+        String port = "http://example.org:7000/";
+        alder.serveContainers(9310);
+        alder.docker()
+                .run(new Container(
+                                "ledger",
+                                URI.create(alder.container("ledger")).getHost(),
+                                Map.of(
+                                        "traefik.enable",
+                                        "true",
+                                        "outrider.copies",
+                                        "single",
+                                        "outrider.tcp",
+                                        "7000:" + EchoApplication.PORT,
+                                        "traefik.http.routers.ledger.rule",
+                                        "Host(`books.example.org`)"))
+                        .publishedAt(9310));
+        awaitOpen(Sites.url("books"));
+        awaitPort(port, true);
+
+        Reports.eventually(() -> {
+            Pki.Programs.Ended refused = birch.outrider().run("drain", "alder");
+            assertThat(refused.exit()).isEqualTo(2);
+            assertThat(refused.text())
+                    .containsPattern(
+                            "no other copy can take over (books.example.org, ledger|ledger, books.example.org); with --accept-downtime");
+        });
+        Operator owner = new Operator(fleet, birch);
+        owner.types("drain", "alder", "--accept-downtime");
+        awaitOpen(Sites.url("books"));
+        awaitPort(port, true);
+        owner.types("undrain", "alder");
+
+        assertThat(owner.types("drain", "books.example.org", "--message", "Soon"))
+                .doesNotContain("stays open");
+        awaitPort(port, false);
+        owner.types("undrain", "books.example.org");
+        awaitPort(port, true);
+    }
+
+    private static void awaitPort(String url, boolean open) {
+        fleet.nodes()
+                .forEach(node -> Reports.eventually(
+                        () -> assertThat(PassthroughSites.ask(fleet, Source.LAN, node, ClientRequest.of(url))
+                                        .reachedContainer())
+                                .isEqualTo(open)));
     }
 
     @Test

@@ -12,7 +12,9 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -146,8 +148,8 @@ class DrainImpactTest {
     }
 
     @Test
-    void ofManyServicesTheFirstFiveAreNamed() {
-        Service[] services = IntStream.range(0, 7)
+    void ofManyServicesTheFirstThirtyAreNamed() {
+        Service[] services = IntStream.range(0, 32)
                 .mapToObj(i -> TestBackends.service(TestBackends.peer("s" + i, "node1", 80 + i)))
                 .toArray(Service[]::new);
         BackendId[] up = Stream.of(services)
@@ -156,7 +158,9 @@ class DrainImpactTest {
                 .toArray(BackendId[]::new);
 
         assertThat(loss(NODE1, Drains.NONE, TestBackends.registry(services), up))
-                .hasToString("no other backend is healthy for s0, s1, s2, s3, s4 and 2 more");
+                .asString()
+                .startsWith("no other backend is healthy for s0, s1, ")
+                .endsWith("s29 and 2 more");
     }
 
     @Test
@@ -171,6 +175,54 @@ class DrainImpactTest {
         DrainTarget both = new DrainTarget.OfService(PRIMARY.id().service());
         assertThat(loss(both, Drains.NONE, registry, PRIMARY.id(), replica).unserved())
                 .containsExactly(replica.service());
+    }
+
+    @Test
+    void aNodeWithTheHolderOfASingleServiceIsALossThoughARefusedCopyIsUp() {
+        Registry registry = TestBackends.registry(TestBackends.service(ONE, TWO)
+                .with(CopyPolicy.SINGLE, Optional.of(ServiceTurn.of(ONE.node())), List.of(ONE, TWO)));
+
+        assertThat(loss(NODE1, Drains.NONE, registry, ONE.id(), TWO.id()))
+                .hasToString("no other copy can take over site");
+        assertThat(loss(new DrainTarget.OfBackend(ONE.id()), Drains.NONE, registry, ONE.id(), TWO.id())
+                        .isNothing())
+                .isFalse();
+        assertThat(loss(NODE2, Drains.NONE, registry, ONE.id(), TWO.id()).isNothing())
+                .isTrue();
+    }
+
+    @Test
+    void aCopyThatStandsInMakesTheDrainOfTheActiveOneNoLoss() {
+        Registry registry = TestBackends.registry(TestBackends.service(ONE, TWO)
+                .with(CopyPolicy.ONE_AT_A_TIME, Optional.of(ServiceTurn.of(ONE.node())), List.of(ONE, TWO)));
+
+        assertThat(loss(NODE1, Drains.NONE, registry, ONE.id(), TWO.id()).isNothing())
+                .isTrue();
+        assertThat(loss(NODE1, Drains.NONE, registry, ONE.id()).isNothing()).isFalse();
+    }
+
+    @Test
+    void theOneBackendThatAListedServiceUsesIsALossThatNoMoveOfPrimariesAverts() {
+        Registry registry = TestBackends.registry(redis().withPrimary(
+                        Optional.of(new PrimaryDetectionMethod.FirstListed(PRIMARY.id(), Optional.empty(), false))));
+
+        assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), REPLICA.id())
+                        .withoutPrimaries())
+                .hasToString("no other copy can take over redis");
+        assertThat(loss(NODE2, Drains.NONE, registry, PRIMARY.id(), REPLICA.id())
+                        .isNothing())
+                .isTrue();
+    }
+
+    @Test
+    void acceptedDowntimeCoversTheLastCopiesAndNoPrimary() {
+        Registry registry = TestBackends.registry(redis(), TestBackends.service(DATABASE));
+        DrainRequest accepting =
+                new DrainRequest(Optional.empty(), Optional.empty(), false, false, Optional.empty(), true);
+
+        assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), DATABASE.id())
+                        .beyond(accepting))
+                .isEqualTo(new DrainImpact(List.of(), List.of(), List.of(PRIMARY.id())));
     }
 
     @Test

@@ -150,8 +150,9 @@ class DrainManagerTest {
 
         assertThatThrownBy(() -> manager.add(NODE1, HALF_AN_HOUR, oneUp()))
                 .isInstanceOf(DrainRefusedException.class)
-                .hasMessage("cannot drain node1: no other backend is healthy for site; with --force it is drained"
-                        + " anyway");
+                .hasMessage(
+                        "cannot drain node1: no other backend is healthy for site; with --accept-downtime these serve until they stop and the rest is drained, or with --force it is drained"
+                                + " anyway");
         assertThat(manager.inForce().isEmpty()).isTrue();
 
         assertThat(manager.add(NODE1, FORCED, oneUp()).forced()).isTrue();

@@ -98,6 +98,7 @@ public final class DrainsJson {
      * @param reason the drain's purpose: one line of at most 200 characters
      * @param time how long it lasts, {@code 1s} to {@code 365d}, such as {@code 30m}; absent for no limit
      * @param force drain even the last healthy backend of a service, or a primary
+     * @param acceptDowntime drain although the target has last copies, which serve until they stop
      * @param movePrimary have the Sentinels elect another primary first, if the target has one that they monitor
      * @param message the text of a site's maintenance page: one line of at most 200 characters
      */
@@ -106,6 +107,7 @@ public final class DrainsJson {
             Optional<String> reason,
             @Schema(name = "for") Optional<String> time,
             Optional<Boolean> force,
+            @Schema(name = "accept_downtime") Optional<Boolean> acceptDowntime,
             @Schema(name = "move_primary") Optional<Boolean> movePrimary,
             Optional<String> message) {}
 

@@ -43,6 +43,14 @@ public final class MissingKeyWarnings {
                 .map(why -> "The drain holds only on this node. " + why);
     }
 
+    /** Like {@link #ofDrain}, but empty if {@code nodes:} says that this node is the only one. */
+    public Optional<String> refusalOfDrain() {
+        return nodes().filter(_ -> !registry.nodes().containsKey(self))
+                .map(why -> why + ". If this is the only node, write 'nodes: {" + self + ": {}}'")
+                .or(() -> ApiListenAddressWarning.of(settings, registry))
+                .map(why -> "the other nodes would go on sending clients. " + why);
+    }
+
     private Optional<String> nodes() {
         if (settings.templates().isEmpty()
                 || settings.peers().store().isPresent()
