@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.holders;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** Describes one holder for the operator. */
 record HolderText(HolderStep step, HolderRecord holder) {
@@ -56,11 +57,24 @@ record HolderText(HolderStep step, HolderRecord holder) {
         if (step.candidates().copyPolicy(holder) != CopyPolicy.OWN_DATA) {
             return "the labels say outrider.copies=single";
         }
-        return (holder.data().isEmpty()
-                        ? "a copy keeps data in a writable mount"
-                        : "the copy on " + holder.node() + " keeps its data in "
-                                + holder.data().description())
-                + "; label every copy outrider.copies=pool if they share their data or need none";
+        return whereTheDataIs() + "; label every copy outrider.copies=pool if they share their data or need none";
+    }
+
+    /** The holder may have no mount, and a copy's mounts are known only on its own node. */
+    private String whereTheDataIs() {
+        if (!holder.data().isEmpty()) {
+            return keeps(holder.node(), holder.data());
+        }
+        return step.candidates()
+                .copiesOf(holder)
+                .filter(copy -> copy.copyPolicy() == CopyPolicy.OWN_DATA)
+                .findFirst()
+                .map(copy -> keeps(copy.node(), copy.data()))
+                .orElseGet(() -> keeps(holder.node(), OwnData.NONE));
+    }
+
+    private static String keeps(NodeName node, OwnData data) {
+        return "the copy on " + node + " keeps its data in " + data.description();
     }
 
     String whyEmpty() {

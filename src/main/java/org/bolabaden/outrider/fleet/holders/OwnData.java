@@ -47,7 +47,7 @@ public record OwnData(List<DataMount> mounts, Set<String> prepared) {
     /** Names the first mount, as in {@code the volume notes_data at /data}. */
     public String description() {
         return switch (mounts.size()) {
-            case 0 -> "its mounts";
+            case 0 -> "a writable mount";
             case 1 -> mounts.getFirst().description();
             default -> mounts.getFirst().description() + " and " + (mounts.size() - 1) + " more";
         };

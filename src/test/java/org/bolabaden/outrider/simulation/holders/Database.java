@@ -11,11 +11,16 @@ final class Database {
     /** Stands for the container's site in a list of ports. */
     static final int SITE = 443;
 
+    static final String UNLABELLED = "";
+
     final DatabaseHost host;
     final String project;
     final int published;
     String service = "db";
     String copies;
+    /** The name of its volume; empty if Docker tells of none. */
+    String volume;
+
     String ports = "5432,9187";
     boolean runs = true;
     /** Whether {@code docker compose create} has made the container, which has not run yet. */
@@ -30,6 +35,7 @@ final class Database {
         this.host = host;
         this.project = project;
         this.copies = copies;
+        this.volume = copies.equals(UNLABELLED) ? "shop_data" : "";
         this.published = published;
     }
 
@@ -60,7 +66,18 @@ final class Database {
                 .put("com.docker.compose.service", service)
                 .put("com.docker.compose.oneoff", oneOff ? "True" : "False");
         if (!ports.isEmpty()) {
-            labels.put("outrider.tcp", ports).put("outrider.copies", copies);
+            labels.put("outrider.tcp", ports);
+            if (!copies.equals(UNLABELLED)) {
+                labels.put("outrider.copies", copies);
+            }
+        }
+        if (!volume.isEmpty()) {
+            entry.putArray("Mounts")
+                    .addObject()
+                    .put("Type", "volume")
+                    .put("Name", volume)
+                    .put("Destination", "/data")
+                    .put("RW", true);
         }
         if (hasSite) {
             labels.put("outrider.http", "shop.example.org:9187");

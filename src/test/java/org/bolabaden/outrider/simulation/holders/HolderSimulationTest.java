@@ -2,6 +2,7 @@ package org.bolabaden.outrider.simulation.holders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
@@ -29,6 +30,17 @@ class HolderSimulationTest {
     @Test
     void aContainerThatNeverHadARivalHasClientsWithin45Seconds() {
         assertNoFailure(OnlyCopy::failure);
+    }
+
+    @Test
+    void withAVolumeAndNoLabelEveryWriteReachesTheRightDatabaseOrNone() {
+        assertNoFailure((seed, fault) -> WritingClients.failure(seed, fault, Database.UNLABELLED));
+    }
+
+    @Test
+    void aLoneContainerWithAVolumeHasClientsWithin45Seconds() {
+        assertNoFailure((seed, fault) ->
+                OnlyCopy.failure(seed, fault, List.of(Database.UNLABELLED, Database.UNLABELLED, "single", "pool")));
     }
 
     @ParameterizedTest

@@ -31,7 +31,6 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
-import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holders.HolderRecord;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
@@ -149,7 +148,7 @@ final class HostOutrider {
         }
         Optional<LocalPublishedServices> before = docker;
         try {
-            docker = Optional.of(SimulatedDocker.listed(list));
+            docker = Optional.of(host.docker.listedAt(list, host.now()));
         } catch (IOException noList) {
             throw new UncheckedIOException(noList);
         }

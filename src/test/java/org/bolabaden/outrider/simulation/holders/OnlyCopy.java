@@ -24,6 +24,7 @@ final class OnlyCopy {
     private final Random random;
     private final DatabaseFleet fleet;
     private final List<String> story = new ArrayList<>();
+    private final List<String> words;
     private Database only;
 
     private enum Disturbance {
@@ -45,7 +46,8 @@ final class OnlyCopy {
         MOVE
     }
 
-    private OnlyCopy(long seed, HolderFault planted) {
+    private OnlyCopy(long seed, HolderFault planted, List<String> words) {
+        this.words = words;
         random = new Random(new SplittableRandom(seed).nextLong());
         fleet = new DatabaseFleet(1 + (int) (seed % 3), seed, planted, _ -> {});
         story.add("seed %d: %d nodes".formatted(seed, fleet.hosts.size()));
@@ -53,7 +55,11 @@ final class OnlyCopy {
 
     /** Returns the outage with the history that led to it; empty if there was none. */
     static Optional<String> failure(long seed, HolderFault planted) {
-        OnlyCopy run = new OnlyCopy(seed, planted);
+        return failure(seed, planted, WORDS);
+    }
+
+    static Optional<String> failure(long seed, HolderFault planted, List<String> words) {
+        OnlyCopy run = new OnlyCopy(seed, planted, words);
         try {
             run.all();
             return Optional.empty();
@@ -64,7 +70,7 @@ final class OnlyCopy {
 
     private void all() {
         disturb();
-        up(any(fleet.hosts), "shop", any(WORDS));
+        up(any(fleet.hosts), "shop", any(words));
         requireClients();
         for (int episode = 0; episode < EPISODES; episode++) {
             disturb();
@@ -109,7 +115,7 @@ final class OnlyCopy {
             case UPDATE -> recreate(only.project, only.copies);
             case RENAMED_FOLDER -> recreate(only.project + "x", only.copies);
             case OTHER_LABELS -> {
-                recreate(only.project, any(WORDS));
+                recreate(only.project, any(words));
                 only.service = any(List.of("db", "postgres"));
             }
             case RENAMED_NODE -> renameNode();

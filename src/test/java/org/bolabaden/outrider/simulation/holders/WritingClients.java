@@ -74,10 +74,9 @@ final class WritingClients {
         RENAME_NODE
     }
 
-    private WritingClients(long seed, HolderFault planted) {
+    private WritingClients(long seed, HolderFault planted, String word) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        word = List.of("single", "one-at-a-time", "single", "one-at-a-time", "pool")
-                .get((int) (seed % 5));
+        this.word = word;
         int several = 2 + random.nextInt(3);
         fleet = new DatabaseFleet(seed % 7 == 0 ? 1 : several, seed, planted, _ -> write());
         withData = up(any(fleet.hosts), "shop");
@@ -86,7 +85,12 @@ final class WritingClients {
 
     /** Returns the first broken rule with the history that led to it; empty if all rules held. */
     static Optional<String> failure(long seed, HolderFault planted) {
-        WritingClients run = new WritingClients(seed, planted);
+        List<String> words = List.of("single", "one-at-a-time", "single", "one-at-a-time", "pool");
+        return failure(seed, planted, words.get((int) (seed % words.size())));
+    }
+
+    static Optional<String> failure(long seed, HolderFault planted, String word) {
+        WritingClients run = new WritingClients(seed, planted, word);
         try {
             run.all();
             return Optional.empty();
@@ -117,7 +121,7 @@ final class WritingClients {
     }
 
     private boolean isSingle() {
-        return word.equals("single");
+        return word.equals("single") || word.equals(Database.UNLABELLED);
     }
 
     private boolean isWhole() {

@@ -1,0 +1,241 @@
+package org.bolabaden.outrider.simulation.holders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who takes the writes of each node's client, if no label says what the copies are. */
+@Tag("slow")
+class OwnDataHoldersTest {
+    private static final String NONE = "";
+
+    private final DatabaseFleet fleet = new DatabaseFleet(3, 1, HolderFault.NONE, _ -> {});
+
+    private DatabaseHost node(int number) {
+        return fleet.hosts.get(number - 1);
+    }
+
+    /** Does what {@code docker compose up -d} does, which makes the volume unless it is there. */
+    private Database up(int node, String project, String volume) {
+        fleet.settle();
+        if (!volume.isEmpty()) {
+            node(node).createVolume(volume);
+        }
+        Database container = fleet.up(node(node), project, Database.UNLABELLED);
+        container.volume = volume;
+        container.ports = "5432";
+        container.hasSite = true;
+        fleet.settle();
+        return container;
+    }
+
+    private void down(Database container) {
+        fleet.down(container);
+        fleet.pass(Duration.ofSeconds(1));
+    }
+
+    /** Returns who takes the writes of each node at the port, and at the site. */
+    private List<String> writes() {
+        fleet.settle();
+        return Stream.of(5432, Database.SITE)
+                .flatMap(port -> fleet.hosts.stream()
+                        .map(host -> host.write(port).stream()
+                                .map(Database::toString)
+                                .sorted()
+                                .collect(Collectors.joining(" and "))))
+                .toList();
+    }
+
+    private void forget(int node) {
+        node(node).forget("db");
+        fleet.settle();
+    }
+
+    private void restartOutriders() {
+        fleet.hosts.forEach(DatabaseHost::startOutrider);
+    }
+
+    @Test
+    void aSecondCopyGetsNoWriteAlsoWhileTheFirstIsStoppedAndEveryNodeNamesTheMount() {
+        Database first = up(1, "shop", "shop_data");
+        up(2, "shop", "shop_data");
+
+        assertThat(writes()).containsOnly("shop@node1");
+        assertThat(fleet.hosts)
+                .allSatisfy(host -> assertThat(host.causes())
+                        .isNotEmpty()
+                        .allSatisfy(cause -> assertThat(cause.why())
+                                .contains("the volume shop_data at /data", "outrider.copies=pool")));
+        first.runs = false;
+        assertThat(writes()).containsOnly(NONE);
+    }
+
+    @Test
+    void theCopiesShareOnceEachSaysPool() {
+        Database first = up(1, "shop", "shop_cache");
+        Database second = up(2, "shop", "shop_cache");
+
+        second.copies = "pool";
+        assertThat(writes()).containsOnly("shop@node1");
+        first.copies = "pool";
+        assertThat(writes()).contains("shop@node1", "shop@node2");
+    }
+
+    @Test
+    void anUpdateAndARenameKeepTheClients() {
+        down(up(1, "shop", "shop_data"));
+        Database updated = up(1, "shop", "shop_data");
+        assertThat(writes()).containsOnly("shop@node1");
+
+        down(updated);
+        up(1, "store", "shop_data");
+        assertThat(writes()).containsOnly("store@node1");
+    }
+
+    @Test
+    void aMoveThereAndBackNeedsNoCommand() {
+        Database container = up(1, "shop", "shop_data");
+        for (int target : List.of(2, 1)) {
+            node(target).createVolume("shop_data");
+            down(container);
+            node(target).copyInto("shop_data");
+            container = up(target, "shop", "shop_data");
+
+            assertThat(writes()).containsOnly("shop@node" + target);
+        }
+    }
+
+    @Test
+    void aRenameWithACopyOfTheVolumeNeedsNoCommand() {
+        down(up(1, "shop", "shop_data"));
+        node(1).createVolume("store_data");
+        node(1).copyInto("store_data");
+        up(1, "store", "store_data");
+
+        assertThat(writes()).containsOnly("store@node1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"made anew", "renamed", "moved without its data", "replaced in one step"})
+    void anEmptyVolumeGetsNoWriteUntilTheOperatorSaysSo(String how) {
+        Database first = up(1, "shop", "shop_data");
+        fleet.pass(Duration.ofMinutes(1));
+        Database empty = first;
+        if (how.equals("replaced in one step")) {
+            node(1).createVolume("shop_other");
+            first.volume = "shop_other";
+        } else {
+            down(first);
+            node(1).removeVolume("shop_data");
+            empty = switch (how) {
+                case "made anew" -> up(1, "shop", "shop_data");
+                case "renamed" -> up(1, "store", "store_data");
+                default -> up(2, "shop", "shop_data");
+            };
+        }
+        assertThat(writes()).containsOnly(NONE);
+
+        restartOutriders();
+        down(empty);
+        empty.host.containers.add(empty);
+        fleet.pass(Duration.ofMinutes(11));
+        assertThat(writes()).containsOnly(NONE);
+        assertThat(node(3).causes())
+                .anySatisfy(cause -> assertThat(cause.title() + cause.why() + cause.next())
+                        .contains("lacks its data", "the volume shop_data at /data", "'outrider forget db'"));
+
+        forget(3);
+        assertThat(writes()).containsOnly(empty.toString());
+        assertThat(node(3).causes()).isEmpty();
+    }
+
+    @Test
+    void goingBackToTheEarlierVolumeNeedsNoCommand() {
+        down(up(1, "shop", "shop_data"));
+        down(up(1, "store", "store_data"));
+        up(1, "shop", "shop_data");
+
+        assertThat(writes()).containsOnly("shop@node1");
+    }
+
+    @Test
+    void aLoneContainerIsRefusedAtNoStepOfAnUpgrade() {
+        Database lone = upUnderTheLastRelease(1);
+
+        upgrade(lone);
+        for (int round = 0; round < 10; round++) {
+            assertThat(fleet.hosts)
+                    .flatMap(host ->
+                            host.decided().running().registry().services().values())
+                    .hasSize(6)
+                    .allMatch(service -> !service.backends().isEmpty()
+                            && service.turn()
+                                    .map(turn -> turn.isAt(lone.host.name))
+                                    .orElse(true));
+            fleet.rounds(1);
+        }
+    }
+
+    @Test
+    void twoCopiesThatHaveBothServedStayAPoolAndAreAFaultUntilALabelChooses() {
+        Database first = upUnderTheLastRelease(1);
+        Database second = upUnderTheLastRelease(2);
+        List<String> before = writes();
+
+        upgrade(first, second);
+        fleet.pass(Duration.ofMinutes(11));
+        restartOutriders();
+        assertThat(writes()).isEqualTo(before).contains("shop@node1", "shop@node2");
+        assertThat(List.of(node(1), node(2))).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
+
+        second.copies = "single";
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @Test
+    void aPoolThatGetsItsVolumesAfterTheUpgradeHasOneHolder() {
+        Database first = upUnderTheLastRelease(1);
+        Database second = upUnderTheLastRelease(2);
+        upgrade();
+        fleet.settle();
+
+        first.volume = "shop_data";
+        second.volume = "shop_data";
+
+        assertThat(writes()).containsOnly("shop@node1");
+    }
+
+    /** 0.7.0 read no mounts, so it has stored what is stored for a container without any. */
+    private Database upUnderTheLastRelease(int node) {
+        Database container = up(node, "shop", "");
+        fleet.pass(Duration.ofMinutes(1));
+        return container;
+    }
+
+    private void upgrade(Database... withVolumes) {
+        Stream.of(withVolumes).forEach(container -> container.volume = "shop_data");
+        for (DatabaseHost host : fleet.hosts) {
+            SavedRouting saved = host.saved;
+            OwnersFile owners = saved.owners();
+            host.saved = new SavedRouting(
+                    saved.routes(),
+                    saved.containers(),
+                    new OwnersFile(owners.self(), owners.dead(), owners.pools(), Optional.empty()),
+                    saved.gone(),
+                    saved.labels(),
+                    saved.holders());
+        }
+        restartOutriders();
+    }
+}

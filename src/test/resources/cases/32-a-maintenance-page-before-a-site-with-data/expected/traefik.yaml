@@ -1,0 +1,134 @@
+
+
+# Rendered by Outrider from the http services of the registry (builtin:traefik-http). Edited by hand it is left alone
+# until "outrider render --force".
+# yaml-language-server: $schema=https://www.schemastore.org/traefik-v3-file-provider.json
+http:
+  routers:
+    # Runs on other nodes: their labels say so.
+    "notes.example.org":
+      rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "notes.example.org"
+      middlewares: [":retry", ":hop1:notes.example.org"]
+      priority: 24
+      entryPoints: ["websecure"]
+      tls: {}
+    "notes.example.org:again":
+      rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "notes.example.org"
+      middlewares: [":retry", ":hop2:notes.example.org"]
+      priority: 24
+      entryPoints: ["websecure"]
+      tls: {}
+    "notes.example.org:absent":
+      rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `2`) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "noop@internal"
+      priority: 24
+      entryPoints: ["websecure"]
+      tls: {}
+    # Runs on other nodes: their labels say so.
+    "notes.example.org_sorry":
+      rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && !((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`)) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "notes.example.org_sorry"
+      middlewares: [":retry", ":hop1:notes.example.org_sorry"]
+      priority: 999
+      entryPoints: ["websecure"]
+      tls: {}
+    "notes.example.org_sorry:again":
+      rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `1`) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "notes.example.org_sorry"
+      middlewares: [":retry", ":hop2:notes.example.org_sorry"]
+      priority: 999
+      entryPoints: ["websecure"]
+      tls: {}
+    "notes.example.org_sorry:absent":
+      rule: "((HostRegexp(`^notes[.]example[.]org[.]?$`)) && Header(`X-Outrider-Hop`, `2`) && (Header(`X-Outrider-For`, `notes.example.org`) || !HeaderRegexp(`X-Outrider-For`, `.`)) && (HeaderRegexp(`Proxy-Authenticate`, `^Outrider `) || HeaderRegexp(`X-Outrider-Node`, `^(3b23066e1cc2|9428c1274bf1|7f7694b50b49)$`) || ClientIP(`10.8.0.2`) || ClientIP(`10.8.0.3`))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
+      service: "noop@internal"
+      priority: 999
+      entryPoints: ["websecure"]
+      tls: {}
+    ":catchall":
+      rule: "Host(`inherited.outrider.invalid`) || HostRegexp(`^(.+)$`)"
+      priority: 1
+      service: "noop@internal"
+      middlewares: [":strip-www", ":to-https"]
+      entryPoints: ["web"]
+    ":catchall:https":
+      rule: "Host(`default.outrider.invalid`) || HostRegexp(`^(.+)$`)"
+      priority: 1
+      service: "noop@internal"
+      middlewares: [":strip-www"]
+      entryPoints: ["websecure"]
+      tls: {}
+  services:
+    "notes.example.org":
+      loadBalancer:
+        serversTransport: ":haproxy"
+        servers:
+          - {url: "http://127.0.0.1:9444", weight: 1}
+    "notes.example.org_sorry":
+      loadBalancer:
+        serversTransport: ":haproxy"
+        servers:
+          - {url: "http://127.0.0.1:9444", weight: 1}
+  middlewares:
+    # Asks another server when one refuses the connection, until a check has noticed. Often, because each attempt may meet
+    # the same one again; a request that was sent is never sent twice.
+    ":retry":
+      retry:
+        attempts: 8
+        initialInterval: "10ms"
+    ":strip-www":
+      redirectRegex:
+        regex: '^(http|https)?://www\.(.+)$'
+        replacement: '${1}://${2}'
+        permanent: false
+    ":to-https":
+      redirectScheme:
+        scheme: https
+        permanent: false
+    # For your own routers. It goes when a file of yours defines this name.
+    "strip-www":
+      redirectRegex:
+        regex: '^(http|https)?://www\.(.+)$'
+        replacement: '${1}://${2}'
+        permanent: false
+    # For your own routers. It goes when a file of yours defines this name.
+    "http-to-https-redirect-simple":
+      redirectScheme:
+        scheme: https
+        permanent: false
+    ":hop1:notes.example.org":
+      headers:
+        customRequestHeaders:
+          X-Outrider-Hop: "1"
+          X-Outrider-For: "notes.example.org"
+          X-Outrider-List: "visitor"
+          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node2:https/outrider:hop:pool:https:"
+    ":hop2:notes.example.org":
+      headers:
+        customRequestHeaders:
+          X-Outrider-Hop: "2"
+          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node2:https/outrider:hop:pool:https:"
+    ":hop1:notes.example.org_sorry":
+      headers:
+        customRequestHeaders:
+          X-Outrider-Hop: "1"
+          X-Outrider-For: "notes.example.org"
+          X-Outrider-List: "visitor"
+          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node3:https/outrider:hop:pool:https:notes.example.org_sorry"
+    ":hop2:notes.example.org_sorry":
+      headers:
+        customRequestHeaders:
+          X-Outrider-Hop: "2"
+          X-Outrider-To: "the-key-of-this-node/outrider:hop:node:node3:https/outrider:hop:pool:https:notes.example.org_sorry"
+  serversTransports:
+    # A host that has died answers nothing at all: the retry is to go on to the next one, long before Traefik's own 30 s.
+    ":hosts":
+      maxIdleConnsPerHost: 200
+      forwardingTimeouts: {dialTimeout: "500ms"}
+    # The first request of a connection to HAProxy always costs a handshake with the other node, so a crowd's connections are kept.
+    # A dead HAProxy refuses at once, and a short timeout would only fail the clients of a busy one.
+    ":haproxy":
+      maxIdleConnsPerHost: 2000
+      forwardingTimeouts: {dialTimeout: "10s"}

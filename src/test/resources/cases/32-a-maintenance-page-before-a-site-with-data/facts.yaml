@@ -1,0 +1,17 @@
+# Another application without data is no second copy. Its higher priority gives it the clients, as on one host.
+- started:
+    node2/notes:
+      volumes: ["notes_data:/data"]
+      labels:
+        com.docker.compose.project: notes
+        traefik.http.routers.notes.rule: Host(`notes.example.org`)
+        traefik.http.routers.notes.entrypoints: websecure
+        traefik.http.routers.notes.tls: true
+- started:
+    node3/sorry:
+      labels:
+        com.docker.compose.project: sorry
+        traefik.http.routers.sorry.rule: Host(`notes.example.org`)
+        traefik.http.routers.sorry.entrypoints: websecure
+        traefik.http.routers.sorry.tls: true
+        traefik.http.routers.sorry.priority: 1000
