@@ -36,7 +36,7 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files ownership merge secrets registry node host checks listeners containers redis; do
+for part in messages settings files ownership merge secrets registry node host checks listeners containers defaults redis; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
@@ -164,6 +164,21 @@ plan() {
     if [ $START = yes ]; then remove_compose_draft; fi
 }
 
+get_image() { if runs_outrider && ! is_built; then must "Outrider's image cannot be had, and what runs goes on" build_images; fi; }
+
+# Only the new version knows its defaults, so a node that has an Outrider gets the image before any of its files change.
+check_new_defaults() {
+    if [ $DRY = no ] && replaces_outrider; then
+        draft_compose_env
+        trap remove_compose_draft EXIT
+        get_image
+        remove_compose_draft
+        trap - EXIT
+    fi
+    note_affected_here
+    refuse_affected
+}
+
 where_to_look() {
     local etc=${SETTINGS[BOLABADEN_ETC]}
     say "where to look:"
@@ -208,14 +223,15 @@ fi
 if [ $ONLY_CHECK = yes ]; then exit; fi
 if has_profile redis; then advise_on_redis; fi
 plan
+# Without this trap, Ctrl-C would end only the current child process, and the script would go on.
+if [ $DRY = no ]; then trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM; fi
+if [ $START = yes ] && [ "${UPGRADE_CHECKS_DEFAULTS:-no}" = no ]; then check_new_defaults; fi
 if [ $DRY = no ]; then
-    # Without this trap, Ctrl-C would end only the current child process, and the script would go on.
-    trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
     if [ ${#CHANGES[@]} -gt 0 ]; then WRITE=yes make_all; fi
     if [ $START = no ] && ! running_here traefik; then WRITE=yes finish_renaming; fi
     if [ $START = yes ]; then
         COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
-        if runs_outrider && ! is_built; then must "Outrider's image cannot be had, and what runs goes on" build_images; fi
+        get_image
         pull_missing_pins "$(pinned_images)"
         load_guard
         must "the containers are not all as they should be" start_containers

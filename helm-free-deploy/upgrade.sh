@@ -1,6 +1,7 @@
 #!/bin/bash
 # Upgrades this node, or the whole fleet, to the version of these scripts. It builds while the node serves, drains the node if another one
-# can serve in its place, replaces the containers, and ends the drain when they are healthy.
+# can serve in its place, replaces the containers, and ends the drain when they are healthy. If new defaults would change a running service,
+# it lists each such service with the line to add, and changes no node.
 #
 #   ./upgrade.sh [--fleet] [OPTION...]
 #   outrider upgrade [DIRECTORY] [OPTION...]   the same as upgrade.sh --fleet of that checkout; default: of this node's own scripts
@@ -20,13 +21,15 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files secrets containers redis upgrade fleet/{members,ssh,payload,upgrade}; do
+for part in messages settings files secrets containers defaults redis upgrade fleet/{members,ssh,payload,upgrade}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
 export BOLABADEN_ETC=${BOLABADEN_ETC:-$(installed_etc)}
 ENV_FILE=$BOLABADEN_ETC/node.env
-DRY=no DURATION=30m ANYWAY=no FLEET=no
+DRY=no DURATION=30m ANYWAY=no FLEET=no ONLY_IMAGES=no
+# These scripts check before the drain, so bootstrap.sh need not.
+export UPGRADE_CHECKS_DEFAULTS=yes
 
 # Runs the script of that checkout or unpacked release in place of this one.
 hand_over() { # DIRECTORY ARGUMENT...
@@ -45,6 +48,8 @@ while [ $# -gt 0 ]; do
         --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
         --fleet) FLEET=yes && shift && continue ;;
         --dry-run) DRY=yes ;;
+        # The step of --fleet that gets a node's images while no node has changed.
+        --only-images) ONLY_IMAGES=yes ;;
         --anyway) ANYWAY=yes ;;
         --downgrade) DOWNGRADE=yes OF_BOOTSTRAP+=("$1") ;;
         --image | --build)

@@ -18,6 +18,8 @@ base_image() { sed -n 's/.*OUTRIDER: "\([^"]*\)".*/\1/p' "$HERE/compose.yaml"; }
 
 is_published() { [ -n "${SETTINGS[OUTRIDER_IMAGE]}" ]; }
 
+own_image() { if is_published; then echo "${SETTINGS[OUTRIDER_IMAGE]}"; else edge_image; fi; }
+
 has_sources() { [ -e "$HERE/../pom.xml" ]; }
 
 # Prints the kinds of build that the settings allow, the best first.

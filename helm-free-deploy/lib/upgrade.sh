@@ -78,19 +78,30 @@ check_image_version() { # IMAGE
     refuse_downgrade "$NODE" "$(property bolabaden-outrider-1 "$format")" "$(property "$1" "$format")"
 }
 
-upgrade_this_node() { # OPTION OF bootstrap.sh...
+show_plan() { # OPTION OF bootstrap.sh...
     local exit=0
-    draft_compose_env
-    trap report_drain EXIT
-    # Check, pull and build before the drain, while the node still serves.
     "$HERE/bootstrap.sh" --dry-run --no-input "$@" || exit=$?
     if [ $exit -gt 1 ] || { [ $exit -eq 1 ] && [ "$DRY" = no ]; }; then exit $exit; fi
+}
+
+get_images() {
     if is_published && [ "$DRY" = no ]; then check_image_version "${SETTINGS[OUTRIDER_IMAGE]}"; fi
     run "docker pull, of the pinned and the base images" pull_for_upgrade
     if has_bundled_containers; then
         run "docker compose pull" compose pull --policy missing --ignore-buildable || step_failed "an image cannot be pulled" "$PULL_REMEDY"
     fi
     if runs_outrider && ! is_built; then run "docker $(if is_published; then echo pull; else echo build; fi), of Outrider" build_images; fi
+}
+
+upgrade_this_node() { # OPTION OF bootstrap.sh...
+    draft_compose_env
+    trap report_drain EXIT
+    # Check, pull and build before the drain, while the node still serves.
+    if [ "$ONLY_IMAGES" = yes ]; then show_plan "$@" >/dev/null; else show_plan "$@"; fi
+    get_images
+    if [ "$ONLY_IMAGES" = yes ]; then return; fi
+    note_affected_here
+    refuse_affected
     take_out
     run "$HERE/bootstrap.sh --no-input" "$HERE/bootstrap.sh" --no-input "$@"
     # bootstrap.sh may have moved compose.override.yaml.

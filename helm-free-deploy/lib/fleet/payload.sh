@@ -87,10 +87,12 @@ bring_settings() { # TARGET
         call_on "$1" unpack_settings "${HOST[etc]}"
 }
 
-own_image() { if is_published; then echo "${SETTINGS[OUTRIDER_IMAGE]}"; else edge_image; fi; }
-
 # Tells one build of Outrider from another, also where two hosts' Dockers give an image different ids.
 BUILD_FORMAT="{{index .Config.Labels \"$SOURCES_LABEL\"}}/{{index .Config.Labels \"org.opencontainers.image.version\"}}"
+
+has_same_image() { # TARGET
+    [ "$(on "$1" docker image inspect -f "$BUILD_FORMAT" "$(own_image)" 2>/dev/null </dev/null)" = "$(property "$(own_image)" "$BUILD_FORMAT")" ]
+}
 
 # The images that this node has and the host lacks and can run.
 images_to_bring() { # TARGET PROFILES
@@ -99,9 +101,7 @@ images_to_bring() { # TARGET PROFILES
     if [[ " $2 " != *" edge "* ]]; then programs=haproxy; fi
     if [[ " $2 " == *" redis "* ]]; then programs+='|redis'; fi
     if [[ " $2 " == *" logs "* ]]; then programs+='|grafana/alloy'; fi
-    if [ "$(on "$1" docker image inspect -f "$BUILD_FORMAT" "$(own_image)" 2>/dev/null)" != "$(property "$(own_image)" "$BUILD_FORMAT")" ]; then
-        own_image
-    fi
+    if ! has_same_image "$1"; then own_image; fi
     there=$(on "$1" docker images --format '{{.Repository}}:{{.Tag}}') || return
     sed -En "s,^ *image: docker.io/(library/)?(($programs):.*),\2,p" "$HERE/compose.yaml" | sort -u | while read -r image; do
         if has_image "$image" && ! grep -qxF "$image" <<<"$there"; then

@@ -2,8 +2,8 @@
 # Brings the version of these scripts to other nodes. Sourced by node.sh and upgrade.sh.
 
 # Runs upgrade.sh on the host that `meet_host` has met, from the scripts that `bring_version` has brought.
-upgrade_there() { # TARGET
-    local options=(--for "${DURATION:-30m}")
+upgrade_there() { # TARGET [OPTION]
+    local options=(--for "${DURATION:-30m}" "${@:2}")
     if [ "${HOST[OUTRIDER_IMAGE]:-}" != "${SETTINGS[OUTRIDER_IMAGE]}" ]; then options+=(--image "${SETTINGS[OUTRIDER_IMAGE]}"); fi
     if has_same_processor && [ "${HOST[OUTRIDER_BUILD]:-$(default_of OUTRIDER_BUILD)}" != "${SETTINGS[OUTRIDER_BUILD]}" ]; then
         options+=(--build "${SETTINGS[OUTRIDER_BUILD]}")
@@ -73,16 +73,58 @@ check_identity() { # NAME=ADDRESS
     fi
 }
 
+# A host with another processor has to pull or build the image by itself.
+give_new_image() { # NAME TARGET
+    local images
+    images=$(images_to_bring "$2" "${HOST[PROFILES]:-edge}")
+    bring_version "$2" "$images"
+    if ! has_same_processor; then
+        upgrade_there "$2" --only-images 2>&1 | said_by "$1" || step_failed "$1 does not get the new image, and no node is upgraded"
+    fi
+    remove_incoming "$2"
+}
+
+note_affected_there() { # NAME=ADDRESS
+    local name=${1%%=*} target present
+    target=$(target_of "$1")
+    meet_host "$target"
+    if [ -z "${HOST[build]}" ]; then return; fi
+    present=$(call_on "$target" present_defaults </dev/null)
+    if ! lacks_defaults "$present"; then return; fi
+    if [ "$DRY" = no ]; then
+        give_new_image "$name" "$target"
+    elif ! has_same_image "$target"; then
+        say_unchecked "$name" && return
+    fi
+    note_affected "$name" call_on "$target" affected_services "$(own_image)" "$present" </dev/null
+}
+
+# Asks all nodes before the first one changes, so that the owner gets one list and never a fleet of two versions.
+check_fleet_defaults() { # OPTION OF upgrade.sh...
+    local member
+    if [ "$DRY" = no ]; then
+        bash "$HERE/upgrade.sh" --only-images "$@" 8>&- 9<&-
+        pack_bundle
+    fi
+    if ! has_new_image; then return; fi
+    note_affected_here
+    know_new_defaults
+    for member in $(members_but "$NODE"); do
+        if is_reached "$member"; then note_affected_there "$member"; fi
+    done
+    refuse_affected
+}
+
 upgrade_fleet() { # OPTION OF upgrade.sh...
     local member well=no
     MEMBERS=${SETTINGS[NODES],,} NODE=${NODE,,}
     if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: services.yaml has an error, see above"; fi
     survey_fleet
     if is_well; then well=yes; fi
+    check_fleet_defaults "$@"
     bash "$HERE/upgrade.sh" "$@" 8>&- 9<&-
     if [ "$DRY" = yes ]; then return; fi
     await_recovery "$NODE" $well
-    pack_bundle
     for member in $(members_but "$NODE"); do
         if is_reached "$member"; then upgrade_member "$member"; fi
     done

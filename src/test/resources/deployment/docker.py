@@ -210,7 +210,7 @@ def docker(verb, words):
         for name in words:
             os.remove(f"{HOME}/images/{find(name, 'images')['key']}")
     elif verb == "run" and take(words[:], "--network") == ["none"]:
-        image = next(word for word in words if word.startswith("outrider-edge:"))
+        image = next(word for word in words if "outrider-edge:" in word)
         find(image, "images")
         os.execv(f"{HOME}/outrider", ["outrider"] + words[words.index(image) + 1 :])
     elif verb == "restart":

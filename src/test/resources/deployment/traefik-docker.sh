@@ -54,7 +54,8 @@ case $1 in
     restart) if [ "$2" = traefik ]; then restart_traefik; fi ;;
     ps)
         if [[ $* != *project=bolabaden* || ! -e $home/started.yml ]]; then exit 0; fi
-        for name in "${services[@]}"; do echo "$name $name running hash image:1 bolabaden-$name-1 Up (healthy)|"; done
+        image=$(grep -om 1 'outrider-edge:.*' /var/lib/bolabaden/bundle/helm-free-deploy/compose.yaml)
+        for name in "${services[@]}"; do echo "$name $name running hash $image bolabaden-$name-1 Up (healthy)|"; done
         ;;
     inspect) if [[ $3 == *Running* ]]; then echo truefalse; else echo 0; fi ;;
     exec | run)

@@ -18,6 +18,8 @@ import picocli.CommandLine.Command;
             NodeStatusCommand.class,
             ListNodeFaultsCommand.class,
             ListNodeSitesCommand.class,
+            ChangedDefaultsCommand.Defaults.class,
+            ChangedDefaultsCommand.Affected.class,
             SettingsRolloutHelperCommand.Addresses.class,
             SettingsRolloutHelperCommand.Translate.class,
             SettingsRolloutHelperCommand.Review.class,

@@ -108,7 +108,7 @@ public record Container(
      * Returns true for a container of {@code docker compose run}, which has the labels of its service and is meant to
      * end.
      */
-    boolean isOneOff() {
+    public boolean isOneOff() {
         return label("com.docker.compose.oneoff").orElse("").equalsIgnoreCase("true");
     }
 

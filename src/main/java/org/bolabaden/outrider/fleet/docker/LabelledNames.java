@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
@@ -9,6 +10,10 @@ import org.bolabaden.outrider.fleet.holders.ApplicationId;
 /** What the labels of some containers ask for, in the texts of {@link OutriderLabels#requests}. Pure. */
 public record LabelledNames(Set<String> requests) {
     private static final String OF_A_PORT = "outrider.tcp ";
+
+    public static LabelledNames of(Container container) {
+        return new LabelledNames(OutriderLabels.requests(container).collect(Collectors.toSet()));
+    }
 
     /** Returns true if one of them is that of a router for the host, or has that {@link PublishedPortService#key}. */
     public boolean include(String requester, String host) {

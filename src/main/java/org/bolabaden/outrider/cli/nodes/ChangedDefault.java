@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.OneBackendRule;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/**
+ * The defaults that change what a service of an earlier release does. An upgrade lists the services that they would
+ * change, and stops. Nodes know each other's constants by name, so never rename one. Pure.
+ */
+enum ChangedDefault implements LowerCaseEnum {
+    /** A container with data and without {@code outrider.copies} is no longer pooled. */
+    OWN_DATA,
+    /** A listed tcp service without {@code balance} uses one backend. */
+    ONE_BACKEND;
+
+    /**
+     * What a node runs before its upgrade.
+     *
+     * @param containers the running ones
+     */
+    record Node(String name, Registry registry, List<SharedName> names, List<Container> containers) {}
+
+    /**
+     * A service that the upgrade would change.
+     *
+     * @param fix the lines with which the owner says what the service shall do
+     */
+    record Finding(String change, String fix) {}
+
+    /** Returns what the defaults would change that the node does not have yet. */
+    static List<Finding> findings(Node node, Set<String> present) {
+        return Stream.of(values())
+                .filter(one -> !present.contains(one.word()))
+                .flatMap(one -> one.findings(node))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Finding> findings(Node node) {
+        return switch (this) {
+            case OWN_DATA -> PoolsWithData.of(node);
+            case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
+        };
+    }
+
+    private static Finding ofListed(OneBackendRule.Change change) {
+        return new Finding(
+                change.service() + " in services.yaml has several backends, and only one of them would get sessions.",
+                "Add '%s' to the service to keep the pool, or name the backend with the data, as in '%s'."
+                        .formatted(change.keepingLine(), change.choosingLine()));
+    }
+}

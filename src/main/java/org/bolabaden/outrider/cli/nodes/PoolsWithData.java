@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.OutriderLabels;
+
+/** Finds a node's containers that have data and no label, and share their clients with a copy that has other data. Pure. */
+final class PoolsWithData {
+    private static final String FIX = "Add the label 'outrider.copies: pool' to keep the pool, or"
+            + " 'outrider.copies: single' to refuse the newer copy, and recreate the container.";
+
+    private PoolsWithData() {}
+
+    static Stream<Finding> of(ChangedDefault.Node node) {
+        List<Container> withData = node.containers().stream()
+                .filter(container -> OutriderLabels.copies(container) == CopyPolicy.OWN_DATA)
+                .toList();
+        return withData.stream().flatMap(container -> firstPool(container, node).stream());
+    }
+
+    /** One label settles all names of a container, so one finding is enough. */
+    private static Optional<Finding> firstPool(Container container, ChangedDefault.Node node) {
+        return node.names().stream()
+                .filter(name -> name.leadsTo(container))
+                .flatMap(name -> copies(container, name, node).findFirst().stream()
+                        .map(copy -> new Finding(
+                                "%s shares its clients between %s on %s, which has %s, and %s. The new version pools no copies with data of their own."
+                                        .formatted(
+                                                name.name(),
+                                                container.place(),
+                                                node.name(),
+                                                container.data().description(),
+                                                copy),
+                                FIX)))
+                .findFirst();
+    }
+
+    private static Stream<String> copies(Container container, SharedName name, ChangedDefault.Node node) {
+        Stream<String> here = node.containers().stream()
+                .filter(other -> !other.isOneOff() && !other.data().isSameAs(container.data()))
+                .filter(name::leadsTo)
+                .map(other -> other.place() + " on the same node");
+        return Stream.concat(name.pooledWith().stream().map(other -> "the copy on " + other), here);
+    }
+}
