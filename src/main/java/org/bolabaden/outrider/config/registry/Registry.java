@@ -71,6 +71,11 @@ public record Registry(
         return new Registry(version, nodes, services, allowShrink, discovery, other, entries, defaultActions);
     }
 
+    /** Returns this registry with other rules for discovery. */
+    public Registry with(DiscoveryRules other) {
+        return new Registry(version, nodes, services, allowShrink, other, hopConfig, entries, defaultActions);
+    }
+
     /** Returns whether the registry has discovered services, which its files do not name. */
     public boolean isDiscovered() {
         return version.indexOf('+') >= 0;

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.holders;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,13 +32,13 @@ public record HolderCandidates(
      */
     public static Map<ClaimedPlace, List<HolderCandidate>> grouped(
             Stream<HolderCandidate> all, Collection<HolderRecord> records) {
-        List<HolderCandidate> sorted = all.sorted(HolderCandidate.OLDEST_FIRST).toList();
-        Map<String, List<HolderCandidate>> byHost = sorted.stream()
+        List<HolderCandidate> candidates = all.toList();
+        Map<String, List<HolderCandidate>> byHost = candidates.stream()
                 .collect(Collectors.groupingBy(one -> one.claim().host().text()));
         Map<String, List<HolderRecord>> recordsByHost = records.stream()
                 .collect(Collectors.groupingBy(holder -> holder.place().host()));
         Map<ClaimedPlace, List<HolderCandidate>> byPlace = new TreeMap<>();
-        for (HolderCandidate candidate : sorted) {
+        for (HolderCandidate candidate : candidates) {
             String host = candidate.claim().host().text();
             Stream<ClaimedPlace> claimed = byHost.getOrDefault(host, List.of()).stream()
                     .filter(other -> (candidate.copyPolicy().isSingle()
@@ -52,7 +53,8 @@ public record HolderCandidates(
                     .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
                             .add(candidate));
         }
-        return byPlace;
+        byPlace.values().forEach(rivals -> rivals.sort(HolderCandidate.OLDEST_FIRST));
+        return new LinkedHashMap<>(byPlace);
     }
 
     Stream<HolderCandidate> at(ClaimedPlace place) {
@@ -85,9 +87,13 @@ public record HolderCandidates(
 
     /** Returns the strictest word that the holder has had, or that a running copy has. */
     CopyPolicy copyPolicy(HolderRecord holder) {
-        return CopyPolicy.strictest(
-                        copiesOf(holder).filter(HolderCandidate::runs).map(HolderCandidate::copyPolicy))
-                .stricter(holder.copyPolicy());
+        CopyPolicy strictest = holder.copyPolicy();
+        for (HolderCandidate candidate : byPlace.getOrDefault(holder.place(), List.of())) {
+            if (candidate.copyPolicy() != strictest && candidate.runs() && holder.hasCopy(candidate)) {
+                strictest = strictest.stricter(candidate.copyPolicy());
+            }
+        }
+        return strictest;
     }
 
     /** Returns true for a container that does not share the holder's clients. */

@@ -176,6 +176,9 @@ public record HolderRecord(
 
     /** Returns the newer of two records. The turn counts apart, since other nodes than the holder's pass it on. */
     HolderRecord merge(HolderRecord other) {
+        if (equals(other)) {
+            return this;
+        }
         int order = BY_TERM.compare(this, other);
         if (order != 0) {
             return order > 0 ? this : other;

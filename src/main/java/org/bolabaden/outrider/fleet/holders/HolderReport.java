@@ -34,9 +34,11 @@ public record HolderReport(
     }
 
     Stream<CandidateContainerStatus> notesAmong(Map<NodeName, String> nodes) {
-        return notes.stream()
-                .map(note -> new CandidateContainerStatus(
-                        note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
+        return addresses.equals(nodes)
+                ? notes.stream()
+                : notes.stream()
+                        .map(note -> new CandidateContainerStatus(
+                                note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
     }
 
     /** A renamed node is known by its address, and the nodes learn its name one by one. */

@@ -55,7 +55,9 @@ public record OwnData(List<DataMount> mounts, Set<String> prepared) {
 
     /** Returns the part that a {@link HolderRecord} keeps. */
     OwnData recorded() {
-        return new OwnData(mounts.subList(0, Math.min(mounts.size(), MAX_RECORDED)), Set.of());
+        return mounts.size() <= MAX_RECORDED && prepared.isEmpty()
+                ? this
+                : new OwnData(mounts.subList(0, Math.min(mounts.size(), MAX_RECORDED)), Set.of());
     }
 
     /**
@@ -63,6 +65,9 @@ public record OwnData(List<DataMount> mounts, Set<String> prepared) {
      * nothing of a directory's content, so a bind mount is taken to have the data.
      */
     Optional<DataMount> missingIn(OwnData successor) {
+        if (successor.isEmpty() || mounts.equals(successor.mounts)) {
+            return Optional.empty();
+        }
         return mounts.stream()
                 .filter(old -> old.kind() != DataMount.Kind.ANONYMOUS)
                 .filter(old -> successor.mounts.stream().noneMatch(mount -> mount.continues(old)))

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.fleet.holders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public record StoredHolders(
     }
 
     public StoredHolders {
-        holders = Collections.unmodifiableMap(new TreeMap<>(holders));
+        holders = Collections.unmodifiableMap(new LinkedHashMap<>(new TreeMap<>(holders)));
     }
 
     public static StoredHolders empty(Knowledge knowledge) {

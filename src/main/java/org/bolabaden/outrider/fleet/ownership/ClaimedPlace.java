@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import java.util.Comparator;
 import java.util.Locale;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
@@ -12,9 +11,6 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param detail the port, or a hash of a route's rule, which may have a secret in it
  */
 public record ClaimedPlace(Kind kind, String host, String detail) implements Comparable<ClaimedPlace> {
-    private static final Comparator<ClaimedPlace> ORDER = Comparator.comparing(ClaimedPlace::kind)
-            .thenComparing(ClaimedPlace::host)
-            .thenComparing(ClaimedPlace::detail);
 
     /** The kinds of label that ask for a place. */
     public enum Kind implements LowerCaseEnum {
@@ -64,7 +60,8 @@ public record ClaimedPlace(Kind kind, String host, String detail) implements Com
 
     @Override
     public int compareTo(ClaimedPlace other) {
-        return ORDER.compare(this, other);
+        int order = kind == other.kind ? host.compareTo(other.host) : kind.compareTo(other.kind);
+        return order == 0 ? detail.compareTo(other.detail) : order;
     }
 
     @Override

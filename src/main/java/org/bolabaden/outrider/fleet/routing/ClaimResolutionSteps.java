@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
@@ -103,6 +104,7 @@ record ClaimResolutionSteps(
 
     PassthroughRouting passthrough(
             Optional<PassthroughRouteClassifier> classifier,
+            DiscoveryRules rules,
             ReportedRoutes routes,
             HostNameOwners owners,
             ServicesFromOutriderLabels labelled,
@@ -122,7 +124,7 @@ record ClaimResolutionSteps(
         Set<String> former = input.peers().formerNodes();
         return steps.of(
                 PassthroughRouting.class,
-                List.of(classifier, dated, all, choices, input.passthrough(), outages, former),
+                List.of(classifier, rules, dated, all, choices, input.passthrough(), outages, former),
                 () -> {
                     PassthroughReport ranked = dated.orElse(PassthroughReport.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
@@ -134,7 +136,10 @@ record ClaimResolutionSteps(
                                     .traefik()
                                     .map(poll -> TlsPassthroughDiscoveryAdapter.classifier(
                                             poll,
-                                            all,
+                                            new Configuration(
+                                                    all.settings(),
+                                                    all.registry().with(rules),
+                                                    all.at()),
                                             input.connectivity().hops().resolved()))
                             : classifier;
                     return PassthroughRouting.decide(

@@ -36,6 +36,7 @@ import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
  * Decides who serves each name. {@link #decide} is pure: nodes with the same input choose the same owners.
@@ -65,7 +66,10 @@ public final class FleetRoutingCalculator {
     private final RoutingStepCache steps;
     private final RouterLabelSettings labels;
     private final Configuration configured;
+    private final Configuration withMounts;
     private final ConfiguredNodes configuredNodes;
+
+    private record WithMounts(Configuration configured) {}
 
     private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous, FormerPools formerPools) {
         this.input = input;
@@ -79,7 +83,14 @@ public final class FleetRoutingCalculator {
         this.configured = steps.of(
                 Configuration.class,
                 List.of(input.configured(), labels.settings(), checks),
-                () -> labels.addTo(input.configured(), checks));
+                () -> labels.ofHosts().addTo(input.configured(), checks));
+        TraefikConfig traefik =
+                input.own().traefik().map(TraefikPollResult::config).orElse(TraefikConfig.EMPTY);
+        this.withMounts = steps.of(
+                        WithMounts.class,
+                        List.of(input.configured(), labels.settings(), checks, traefik),
+                        () -> new WithMounts(labels.ofHostsAnd(traefik).addTo(input.configured(), checks)))
+                .configured();
         boolean removed = input.peers().removed();
         this.configuredNodes = steps.of(
                 ConfiguredNodes.class,
@@ -122,7 +133,7 @@ public final class FleetRoutingCalculator {
 
     private RoutingDecision decide() {
         ReportedRoutesCollector collector =
-                new ReportedRoutesCollector(input, previous, configured, configuredNodes, steps);
+                new ReportedRoutesCollector(input, previous, withMounts, configuredNodes, steps);
         Optional<PassthroughRouteClassifier> classifier = collector.classifier();
         LocalRouteClaims found = collector.own(classifier);
         FleetRouteClaims before = collector.before();
@@ -143,8 +154,8 @@ public final class FleetRoutingCalculator {
         ServicesFromOutriderLabels labelled = resolution.labelled(ranked.all(), owners, holderOutcome, notes);
         ConfigWithDiscoveredServices discovered = resolution.discovered(
                 labelled, moves, choices, owners, own.traefik(), new TurnApplier(holderOutcome, nodes));
-        PassthroughRouting passthrough =
-                resolution.passthrough(classifier, ranked.all(), owners, labelled, choices, holderOutcome);
+        PassthroughRouting passthrough = resolution.passthrough(
+                classifier, withMounts.registry().discovery(), ranked.all(), owners, labelled, choices, holderOutcome);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
         List<PassthroughService> passthroughServices =
@@ -159,8 +170,8 @@ public final class FleetRoutingCalculator {
                 () -> labelled.beside(discovered, gone.notes()));
         UndeclaredPoolWarnings pools =
                 steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
-        SavedRouting saved =
-                assembler.saved(holders.stored(), ranked.all(), report, labelled, pools, formerPools, gone.notes());
+        SavedRouting saved = assembler.saved(
+                holders.stored(), ranked.all(), report, labelled, labels, pools, formerPools, gone.notes());
         PlannedRouting planned = new PlannedRouting(
                 assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
                 passthroughServices,

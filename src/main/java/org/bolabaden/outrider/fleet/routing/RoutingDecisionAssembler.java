@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
 import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
@@ -82,6 +83,7 @@ record RoutingDecisionAssembler(
             ReportedRoutes reported,
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
+            RouterLabelSettings labels,
             UndeclaredPoolWarnings pools,
             FormerPools formerPools,
             GoneNotes gone) {
@@ -92,13 +94,7 @@ record RoutingDecisionAssembler(
                 Optional.of(formerPools.ids()));
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
         report.routes().ifPresent(own -> routes.put(nodes.self(), own));
-        return new SavedRouting(
-                routes,
-                labelled.known(),
-                owners,
-                gone,
-                configured.registry().discovery().labelled(),
-                holders);
+        return new SavedRouting(routes, labelled.known(), owners, gone, labels.settings(), holders);
     }
 
     RequestedNames names(

@@ -9,6 +9,11 @@ import java.util.Locale;
 public final class CopySettingKeys {
     private CopySettingKeys() {}
 
+    /** Returns true for such a key. No host name has a space. */
+    public static boolean isOne(String key) {
+        return key.indexOf(' ') >= 0;
+    }
+
     /** Returns the key for a router such as {@code shop@docker}. */
     public static String ofRouter(String name) {
         return "router " + name.toLowerCase(Locale.ROOT);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -51,14 +51,21 @@ public record TurnApplier(HolderOutcome holders, AbsentNodes nodes) {
         }
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         all.putAll(changed);
-        String fingerprint = changed.values().stream()
-                .map(service -> service.name() + " " + service.turn() + service.backends())
-                .collect(Collectors.joining());
+        // The registry's version covers the backends, but not their order.
+        int fingerprint = changed.values().stream()
+                .flatMap(service -> Stream.concat(
+                        Stream.of(
+                                service.name().value(),
+                                service.turn().orElseThrow().toString()),
+                        service.backends().stream()
+                                .map(backend -> backend.node().value())))
+                .toList()
+                .hashCode();
         return new DiscoveredServicesMergeResult(
                 shared.routes(),
                 shared.unserved(),
                 shared.refused(),
-                registry.with(all, Integer.toHexString(fingerprint.hashCode())));
+                registry.with(all, Integer.toHexString(fingerprint)));
     }
 
     private Optional<Service> inTurn(Service service, Predicate<NodeName> binding) {
