@@ -113,7 +113,10 @@ class OneBackendIT {
         start(listed("queue", queue, replica, master, "") + listed("sessions", sessions, first, unrelated, ""));
         awaitWrites(queue, RedisSecurity.none(), master);
         awaitWrites(sessions, RedisSecurity.none(), first);
-        assertThat(Artefact.runIn(directory, "status").out())
+        awaitOverview("does not use the Redis master");
+        Artefact.Ended status = Artefact.runIn(directory, "status");
+        assertThat(status.out())
+                .as(status.err())
                 .contains(
                         "queue uses " + master.endpoint(),
                         "'balance: roundrobin'",

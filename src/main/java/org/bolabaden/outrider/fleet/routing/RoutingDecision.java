@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
@@ -29,6 +30,14 @@ public record RoutingDecision(
 
     Optional<ConfigWithDiscoveredServices> state() {
         return discovered.map(DiscoveryRoutingResult::state);
+    }
+
+    /** Returns true if Docker runs this node's Traefik outside the host's network. */
+    public boolean hasBridgedTraefik() {
+        List<Container> traefiks = discovered.map(DiscoveryRoutingResult::containers).orElse(List.of()).stream()
+                .filter(container -> container.traefik().isPresent())
+                .toList();
+        return !traefiks.isEmpty() && traefiks.stream().noneMatch(Container::onHost);
     }
 
     /** Returns this node's containers that are coming or going. */

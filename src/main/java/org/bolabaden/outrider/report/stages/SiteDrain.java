@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
@@ -107,6 +108,14 @@ record SiteDrain(Stages stages, Service site) {
                 .filter(passthrough -> hosts.stream().anyMatch(passthrough::isCalled))
                 .forEach(passthrough -> warnings.accept("the TCP router of "
                         + passthrough.service().name() + " stays open; stop its container to close it"));
+        if (stages.discovery().routing().hasBridgedTraefik()
+                && closing.stream()
+                        .flatMap(service -> service.backends().stream())
+                        .map(Backend::id)
+                        .anyMatch(input.up())) {
+            warnings.accept(
+                    "Traefik is not in the host's network, so its running requests and streams cannot be counted; stop the site's containers to end them");
+        }
         return drain;
     }
 

@@ -33,6 +33,16 @@ public class ClassifiedImportFilesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"balance roundrobin", "balance source", "# HAProxy's own default"})
+    void aTcpBackendThatWasBalancedStaysBalanced(String line) throws Exception {
+        String file = "listen relay\n mode tcp\n bind :2525\n %s\n server a 10.0.0.1:25\n server b 10.0.0.2:25\n"
+                .formatted(line);
+
+        assertThat(imported(Path.of("haproxy.cfg"), file.getBytes(StandardCharsets.UTF_8)))
+                .contains("    balance: roundrobin\n");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"dynamic.yaml", "streams.toml", "labels.yaml", "haproxy.cfg"})
     void whatHasWordsOfOursIsSaidAndAllElseIsNamed(String name, @TempDir Path directory) throws Exception {
         Path file = FILES.resolve(name);

@@ -105,6 +105,10 @@ public final class ImportedRegistryWriter {
         if (draft.isTcp()) {
             draft.keys.put(
                     "port", draft.keys.has("port") ? draft.keys.path("port").asInt() : freePort(draft));
+            // The original spread its sessions. Backends that are joined later had clients of their own.
+            if (draft.backends.size() > 1 && !draft.keys.has("primary") && !draft.keys.has("balance")) {
+                draft.keys.put("balance", "roundrobin");
+            }
         }
         String name = freeName(draft);
         Optional<String> error = error(name, draft).flatMap(_ -> dropRefusedKeys(name, draft));

@@ -162,10 +162,6 @@ public final class ImportedServiceDraft implements ImportResult, HealthCheckYaml
                         .add(host));
         scope.paths().forEach(path -> all.withArrayProperty("paths").add(path));
         all.setAll(keys);
-        // The original spread its sessions, which a tcp service does only if it says so.
-        if (isTcp() && backends.size() > 1 && !keys.has("primary") && !keys.has("balance")) {
-            all.put("balance", "roundrobin");
-        }
         if (closed) {
             all.putArray("allow").add(NO_CLIENT);
         }
