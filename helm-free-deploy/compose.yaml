@@ -103,6 +103,8 @@ services:
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/outrider", target: /var/lib/outrider, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/registry", target: /etc/bolabaden/registry, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, read_only: true, bind: {create_host_path: false}}
+      # Here Outrider tells the filter which containers to keep from Traefik.
+      - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter/outrider", target: /run/docker-filter/outrider, bind: {create_host_path: false}}
     tmpfs: ["/tmp:mode=1777,size=64m"]
     # The timeouts are long enough for the JVM build on a small host.
     healthcheck: {test: ["CMD", "/usr/bin/outrider", "status", "--live"], interval: 10s, timeout: 10s, retries: 3, start_period: 30s}

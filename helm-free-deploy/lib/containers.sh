@@ -298,11 +298,21 @@ return_routers() {
     outrider_here render --overwrite >/dev/null </dev/null || warn "Outrider may not update its routers yet: sudo outrider render --overwrite"
 }
 
+# Traefik reads all containers whenever one starts or ends, and drops the routers of those that it cannot read. So the filter ends
+# while no other container does.
+renew_filter() {
+    case ${PLANNED[docker-filter]:-} in
+        restart) compose restart docker-filter ;;
+        replace) if running_here docker-filter; then compose up -d --no-deps docker-filter; fi ;;
+    esac
+}
+
 start_containers() {
     local service before=$FAILED
     if is_beside; then start_beside; fi
     if ! has_bundled_containers; then return; fi
     look
+    renew_filter
     for service in traefik haproxy; do
         # An interrupted run may have left extra containers of this service.
         if running_here "$service"; then keep_only "$service" "$(container_of "$service")"; fi
@@ -320,7 +330,7 @@ start_containers() {
         return 1
     fi
     for service in $(planned restart); do
-        if [ "$service" != traefik ]; then compose restart "$service"; fi
+        if [[ ! $service =~ ^(traefik|docker-filter)$ ]]; then compose restart "$service"; fi
     done
     for service in $(planned reload); do reload "$service"; done
 }

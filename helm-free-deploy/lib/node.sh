@@ -20,6 +20,8 @@ make_directories() {
     directory 0755 0:0 "$state/made"
     # The socket by which Traefik and Outrider read Docker.
     directory 0750 0:65532 "$state/docker-filter"
+    # What the filter shares with Outrider alone. By this directory Outrider knows that Traefik is behind the filter.
+    if ! is_beside; then directory 0770 65532:65532 "$state/docker-filter/outrider"; fi
     directory 0700 0:0 "$state/traefik"
     directory 1777 0:0 "$state/traefik/outrider-tmp"
     # Holds HAProxy's sockets. HAProxy's user owns it, and the setgid bit gives the sockets its group.
@@ -92,6 +94,17 @@ default_certificate() {
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -out - -days 3650 -subj /CN=traefik 2>/dev/null
 }
 
+make_filter_files() {
+    local settings=${SETTINGS[BOLABADEN_ETC]}/docker-filter/haproxy.cfg
+    if is_beside; then
+        put 0644 0:0 "$settings" <"$HERE/beside/docker-filter.cfg"
+        return
+    fi
+    # The filter does not start without this file, which Outrider fills.
+    put_once 0644 65532:65532 "${SETTINGS[BOLABADEN_STATE]}/docker-filter/outrider/refused.map" </dev/null
+    put 0644 0:0 "$settings" <"$HERE/docker-filter/haproxy.cfg"
+}
+
 make_files() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} file
     make_node_env
@@ -100,7 +113,7 @@ make_files() {
     make_registry
     if is_beside; then make_beside_files; else make_watcher; fi
     if registry_travels; then link_registry; fi
-    put 0644 0:0 "$etc/docker-filter/haproxy.cfg" <"$HERE/docker-filter/haproxy.cfg"
+    make_filter_files
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
     if writing; then record_entry_points "$ROOT$etc/traefik/traefik.yml"; fi
     fill traefik/traefik.yml.in | for_discovery | for_present_traefik | for_orderer | for_entry_points |

@@ -4,7 +4,7 @@
 
 ETC_DIRECTORIES=(traefik haproxy docker-filter prometheus loki alloy grafana)
 
-# Each directory of BOLABADEN_STATE that a program fills, and the user whose files those are. The filter makes only a socket.
+# Each directory of BOLABADEN_STATE that a program fills, and the user whose files those are. The filter makes only sockets.
 declare -A USER_OF=([haproxy-run]=99 [docker-filter]=65532 [outrider]=65532 [redis]=999 [sentinel]=999 [prometheus]=65534
     [loki]=10001 [alloy]=0 [grafana]=472)
 

@@ -108,7 +108,11 @@ public record DockerApi(Path socket) {
 
     /** Returns Docker's list of volumes; a missing node if a proxy before the socket refuses. */
     JsonNode volumes(String version) {
-        return optional(version + "/volumes");
+        return DockerFilter.at(socket)
+                .flatMap(DockerFilter::volumesSocket)
+                .map(DockerApi::new)
+                .orElse(this)
+                .optional(version + "/volumes");
     }
 
     private JsonNode inspect(String version, String id) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -47,6 +48,7 @@ public final class DockerContainerWatcher implements Stage {
     private volatile Optional<Path> socket = Optional.empty();
     private volatile Path stateDirectory = Path.of("");
     private volatile Optional<LocalPublishedServices> seen = Optional.empty();
+    private volatile List<SecondContainer> second = List.of();
     private volatile boolean subscribed;
     private boolean working;
     // The fields below are used only by the worker's thread.
@@ -68,6 +70,9 @@ public final class DockerContainerWatcher implements Stage {
             new ContainerStates(Map.of(), RequesterIndex.of(List.of()), Set.of(), List.of(), ContainerActivity.NONE);
     private Instant listedAt = Instant.EPOCH;
     private int failures;
+
+    /** Docker's list of all containers, as it came and as it was read. */
+    public record Listing(JsonNode json, List<ListedContainer> containers) {}
 
     /**
      * Creates the stage, which does not ask Docker yet.
@@ -143,7 +148,26 @@ public final class DockerContainerWatcher implements Stage {
         }
     }
 
-    private DockerVolumeWatcher volumes() {
+    /**
+     * Asks Docker on the caller's thread. The containers may be newer than those that were {@link #seen}.
+     *
+     * @param last the parsed labels of the caller's last listing
+     * @throws IOException if Docker does not answer
+     */
+    public Listing listNow(KeyedMemoizer<String, ContainerStates.Requester> last) throws IOException {
+        DockerApi api = new DockerApi(socket.orElseThrow(() -> new IOException("discovery.docker is not set")));
+        String version = api.version();
+        JsonNode all = api.listAll(version);
+        ContainerData data = volumes().expectedDataOf(all, () -> api.volumes(version), clock.instant());
+        return new Listing(all, ListedContainer.read(all, data, last));
+    }
+
+    /** Returns the containers whose labels of Outrider's own give them no clients, since a replica has other data. */
+    public List<SecondContainer> second() {
+        return second;
+    }
+
+    private synchronized DockerVolumeWatcher volumes() {
         if (volumes == null) {
             volumes = new DockerVolumeWatcher(stateDirectory, events);
         }
@@ -159,6 +183,7 @@ public final class DockerContainerWatcher implements Stage {
         transitions.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
         states = ContainerStates.read(all, data, exits::of, transitions::wasStopped, askers);
+        second = SecondContainer.atPublishedPorts(ListedContainer.of(all, states));
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
         pruned.listed(all, states.byRequest().keySet(), now);
@@ -255,6 +280,7 @@ public final class DockerContainerWatcher implements Stage {
                                 .filter(container -> !transitions.isStopping(container.place(), now)
                                         || OutriderLabels.copies(container).takesTurns())
                                 .toList(),
+                        second.stream().map(one -> one.second().name()).collect(Collectors.toSet()),
                         settingKeys)
                 .with(states.with(transitions.all()).with(activity()));
         seen = Optional.of(next);

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Keeps the {@link DockerVolumes} up to date, and those that began empty in {@code volumes.json} of the state
- * directory. Docker is asked only when a volume comes. Not thread-safe.
+ * directory. Docker is asked only when a volume comes. Not thread-safe, but for {@link #expectedDataOf}.
  */
 final class DockerVolumeWatcher {
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "volumes");
@@ -24,6 +24,7 @@ final class DockerVolumeWatcher {
     private final DockerVolumes volumes;
     private Map<String, Instant> written;
     private boolean outdated = true;
+    private volatile DockerVolumes published;
 
     @RegisterForReflection
     private record Stored(Map<String, Instant> madeEmpty) implements JsonRecord {}
@@ -34,6 +35,7 @@ final class DockerVolumeWatcher {
                 events, "after a restart, a volume that was made anew would be taken for the earlier one");
         this.written = FILE.readIfIntact(file, Stored::madeEmpty).orElse(Map.of());
         this.volumes = new DockerVolumes(written);
+        this.published = volumes.copy();
     }
 
     /** Records that events may have been missed. */
@@ -63,6 +65,7 @@ final class DockerVolumeWatcher {
             case "destroy" -> volumes.destroyed(name);
             default -> {}
         }
+        published = volumes.copy();
     }
 
     /** Returns the data of the containers in Docker's list of all. */
@@ -77,6 +80,16 @@ final class DockerVolumeWatcher {
             writer.write(() -> FILE.write(file, new Stored(new TreeMap<>(next))));
             written = next;
         }
+        published = volumes.copy();
         return new ContainerData(containers, volumes);
+    }
+
+    /** Returns the data of a list that may be newer than the last event, and remembers nothing of it. */
+    ContainerData expectedDataOf(JsonNode containers, Supplier<JsonNode> list, Instant now) {
+        DockerVolumes known = published.copy();
+        if (known.isOutdatedFor(containers)) {
+            known.listed(list.get(), now);
+        }
+        return new ContainerData(containers, known);
     }
 }

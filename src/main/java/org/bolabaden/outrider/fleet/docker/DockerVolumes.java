@@ -54,6 +54,15 @@ final class DockerVolumes {
         return volumes;
     }
 
+    /** Returns a copy that knows the same of each volume, and may be changed by another thread. */
+    DockerVolumes copy() {
+        DockerVolumes copy = new DockerVolumes(madeEmpty);
+        copy.kinds.putAll(kinds);
+        copy.prepared.addAll(prepared);
+        copy.listedBefore = listedBefore;
+        return copy;
+    }
+
     /** Returns the kind of a volume; empty if its data is not on this node's disk. One that is not listed is. */
     Optional<DataMount.Kind> kindOf(String name) {
         return kinds.getOrDefault(name, Optional.of(byName(name)));

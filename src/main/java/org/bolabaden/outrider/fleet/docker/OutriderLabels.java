@@ -59,11 +59,16 @@ public final class OutriderLabels {
     private OutriderLabels() {}
 
     public static LocalPublishedServices read(List<Container> containers) {
-        return read(containers, new KeyedMemoizer<>());
+        return read(containers, Set.of(), new KeyedMemoizer<>());
     }
 
-    /** Reads the labels, and parses those for Traefik only of the containers that have changed since the last call. */
-    static LocalPublishedServices read(List<Container> containers, KeyedMemoizer<String, Set<String>> keys) {
+    /**
+     * Reads the labels, and parses those for Traefik only of the containers that have changed since the last call.
+     *
+     * @param refused the names of the containers whose ports get no clients
+     */
+    static LocalPublishedServices read(
+            List<Container> containers, Set<String> refused, KeyedMemoizer<String, Set<String>> keys) {
         keys.begin(List.of());
         OutriderLabels labels = new OutriderLabels();
         for (Container container : containers) {
@@ -72,7 +77,7 @@ public final class OutriderLabels {
             CopyPolicy copyPolicy = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
             keys.of(container.place(), container, () -> CopySettingScope.of(container, copyPolicy))
                     .forEach(name -> labels.routers.merge(name, copyPolicy, CopyPolicy::stricter));
-            if (!copyPolicy.staysAtHome() && !container.isOneOff()) {
+            if (!copyPolicy.staysAtHome() && !container.isOneOff() && !refused.contains(container.place())) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
                 container.label(PUBLIC_TCP).ifPresent(value -> labels.tcp(container, PUBLIC_TCP, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
@@ -227,7 +232,7 @@ public final class OutriderLabels {
     }
 
     /** The name that Traefik gives the router of a container without labels for one. */
-    static String defaultRouter(Container container) {
+    public static String defaultRouter(Container container) {
         String name = container.name()
                 + container.label(PROJECT).map(project -> "_" + project).orElse("");
         return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelConfigParser.PROVIDER;

@@ -10,7 +10,7 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
     public enum Kind implements LowerCaseEnum {
         /** The container runs in that Compose project, which the claim to a host name does not tell. */
         RUNS,
-        /** The container was refused while the holder's node could not record that. */
+        /** The container was refused while the holder's node could not record that, or is hidden beside the holder. */
         REFUSED,
         /** The container was served while other nodes had another holder, or may have had one. */
         SERVED_TOO,

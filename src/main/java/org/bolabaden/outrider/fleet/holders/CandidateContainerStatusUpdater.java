@@ -61,7 +61,10 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
             case EMPTY -> own.exists() && holder.lacksData(own);
-            case REFUSED -> own.runs() && step.candidates().isRival(holder, own) && isUnrecorded(holder, own);
+            case REFUSED ->
+                own.runs()
+                        && step.candidates().isRival(holder, own)
+                        && (isUnrecorded(holder, own) || isHidden(holder, own));
             case SERVED_TOO ->
                 holder.state() == HolderRecord.State.HOLDS
                         && (step.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
@@ -78,6 +81,15 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
                         && !step.stored().waits()
                         && !step.fleet().hears(holder.node())
                 : step.candidates().waitsForACopy(holder, own);
+    }
+
+    /** Only its own node knows that Traefik does not mix another project's container with the holder. */
+    private boolean isHidden(HolderRecord holder, HolderCandidate own) {
+        return step.fleet().filtered()
+                && own.node().equals(holder.node())
+                && !holder.place().isByOwnLabel()
+                && !holder.id().covers(own.id())
+                && step.refuses(holder, own);
     }
 
     /** Two holders of one term have begun without knowing of each other, even if a boot has come between. */

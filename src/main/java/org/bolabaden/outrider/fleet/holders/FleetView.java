@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param addresses the nodes' addresses in services.yaml
  * @param drained the drained nodes, each with the nodes on which an operator has typed that
  * @param recovering true if the proxies' files show that this node has lost its state
+ * @param filtered true if the installer's Docker filter keeps refused containers from this node's Traefik
  */
 public record FleetView(
         NodeName self,
@@ -20,7 +21,8 @@ public record FleetView(
         Map<NodeName, String> addresses,
         PeerHolderReports reports,
         Map<NodeName, Set<NodeName>> drained,
-        boolean recovering) {
+        boolean recovering,
+        boolean filtered) {
     boolean isInFleet(NodeName node) {
         return node.equals(self) || peers.contains(node);
     }

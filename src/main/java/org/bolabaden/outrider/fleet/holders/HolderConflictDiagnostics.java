@@ -40,9 +40,13 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                             + ", and is denied traffic now"));
         }
         if (!holder.place().isByOwnLabel() && candidate.node().equals(holder.node())) {
+            boolean holderRuns = candidates().anyMatch(other -> holder.is(other) && other.runs());
+            if (holderRuns && step.stored().hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), candidate)) {
+                return Optional.of(secondCopy(candidate));
+            }
             // A rival whose router outranks the holder's is closed, and the holder with it.
             return Optional.of(
-                    candidates().anyMatch(other -> holder.is(other) && other.runs())
+                    holderRuns
                             ? twoCopies(
                                     candidate,
                                     "has the same router rule as " + holder.id() + ", and Traefik may send"

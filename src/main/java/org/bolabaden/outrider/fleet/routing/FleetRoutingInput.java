@@ -55,7 +55,8 @@ public record FleetRoutingInput(
                 own.freePorts,
                 own.caCertificates,
                 own.caCertificatesCopied,
-                own.relayPort);
+                own.relayPort,
+                own.filtered);
         return new FleetRoutingInput(
                 configured, changed, peers, connectivity, passthrough, drains, now, recovering, checked);
     }
@@ -69,6 +70,7 @@ public record FleetRoutingInput(
      * @param caCertificates the certificates of {@code discovery.ca_file} as PEM text
      * @param caCertificatesCopied false while HAProxy's copy of these certificates cannot be written
      * @param relayPort the port at which this node answers the other nodes' HTTP-01 challenges; empty if it does not
+     * @param filtered whether Traefik is behind the installer's Docker filter, which keeps refused containers from it
      */
     public record OwnNode(
             Optional<TraefikPollResult> traefik,
@@ -76,7 +78,19 @@ public record FleetRoutingInput(
             Set<Integer> freePorts,
             String caCertificates,
             boolean caCertificatesCopied,
-            OptionalInt relayPort) {
+            OptionalInt relayPort,
+            boolean filtered) {
+
+        /** Creates the input of a node whose Traefik reads Docker directly. */
+        public OwnNode(
+                Optional<TraefikPollResult> traefik,
+                Optional<LocalPublishedServices> docker,
+                Set<Integer> freePorts,
+                String caCertificates,
+                boolean caCertificatesCopied,
+                OptionalInt relayPort) {
+            this(traefik, docker, freePorts, caCertificates, caCertificatesCopied, relayPort, false);
+        }
 
         /** Returns the input of a node on which nothing was read yet. */
         public static OwnNode unread(String caCertificates) {

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ContainerDrainVerifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollector;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
+import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
@@ -48,6 +49,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final AcmeChallengeRelay relay;
 
     final SettingsFromHaproxyConfig fromOutput;
+    final Optional<DockerFilter> filter;
     final BindablePorts ports;
     private final StateDirectoryLossRecovery recovery;
     private final Deadline waitForRecords = Deadline.after(StoredHolders.MAX_WAIT);
@@ -85,6 +87,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         this.fromOutput = settings.discovery().isPresent()
                 ? SettingsFromHaproxyConfig.read(settings)
                 : SettingsFromHaproxyConfig.NONE;
+        this.filter = DockerFilter.of(settings);
         this.ports = new BindablePorts(saved.containers());
         this.recovery = new StateDirectoryLossRecovery(settings, saved);
         this.links = new PeerConnectivityMonitor(
@@ -178,7 +181,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 freePorts(previous, peers, containers, configured.settings()),
                 caCertificates.text(configured.settings()),
                 inputs.caCopyFault().get().isEmpty(),
-                relayPort);
+                relayPort,
+                filter.isPresent());
         return new FleetRoutingInput(
                 configured,
                 own,

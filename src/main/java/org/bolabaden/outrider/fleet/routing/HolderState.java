@@ -102,7 +102,13 @@ record HolderState(
             }
         }
         return new FleetView(
-                nodes.self(), nodes.peers(), addresses, input.peers().holders(), drained, input.recovering());
+                nodes.self(),
+                nodes.peers(),
+                addresses,
+                input.peers().holders(),
+                drained,
+                input.recovering(),
+                input.own().filtered());
     }
 
     HolderState with(List<ClaimRank> ranks) {

@@ -69,6 +69,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     private final RoutesReportedHealthyToPeers healthyRoutes = new RoutesReportedHealthyToPeers(waiters::releaseAll);
 
     private final ObservableValue<RoutingDecision> routing;
+    private final Optional<DockerFilterUpdater> filter;
     private boolean started;
 
     // Only the stage's thread uses this field.
@@ -138,6 +139,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         this.routing = new ObservableValue<>(
                 first, (_, next) -> next.previous().results.hasChanged());
         this.handedOn = first;
+        this.filter = sources.filter.map(found -> new DockerFilterUpdater(found, this::routing, sources, events));
     }
 
     /** Returns the last decision. */
@@ -262,6 +264,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     }
 
     private void handOn(RoutingDecision before, RoutingDecision now) {
+        filter.ifPresent(updater -> updater.follow(before, now));
         // This comes first, so that the peers hear of a new copy and of its condition together.
         if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
             listeners.watch().run();
@@ -322,11 +325,21 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         RoutingDecision last = routing.get();
-        return Stream.concat(
+        return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
+                        secondContainers(last.running(), now),
                         last.planned().passthrough().stream()
                                 .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    private Stream<Cause> secondContainers(Configuration running, Instant now) {
+        return Stream.concat(sources.docker.second().stream(), filter.stream().flatMap(one -> one.second().stream()))
+                .filter(one -> one.second().runs())
+                .map(one ->
+                        one.cause(running.registry().nameOf(running.settings().node()), now))
+                .distinct();
     }
 
     @Override
@@ -349,12 +362,15 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     }
 
     private Stream<PeriodicWorker> ownWorkers() {
-        return Stream.of(worker, sources.links.worker(), sources.passthrough.worker());
+        return Stream.concat(
+                Stream.of(worker, sources.links.worker(), sources.passthrough.worker()),
+                filter.map(DockerFilterUpdater::worker).stream());
     }
 
     @Override
     public void close() {
         worker.close();
+        filter.ifPresent(DockerFilterUpdater::close);
         sources.close();
     }
 

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
 
 /**
  * Decides what this node does with the connections for one name. Pure.
@@ -78,10 +79,20 @@ record PassthroughDecision(
                                                 || shared().anyMatch(other -> turn.isAt(other.node()))))));
     }
 
-    /** Returns true if this node's TCP router must get no connection, even if no other copy can be reached. */
+    /**
+     * Returns true if this node's router must get no connection, even if no other copy can be reached. An HTTP router
+     * gives way only if the Docker filter has taken the host out of its rule.
+     */
     boolean isKeptOut() {
-        return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP).isPresent()
+        return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP || isWithheld())
+                        .isPresent()
                 && turn().filter(turn -> !turn.isAt(peers.self())).isPresent();
+    }
+
+    private boolean isWithheld() {
+        return classifier.entryPoint(name.port()).stream()
+                .flatMap(entryPoint -> entryPoint.httpsNaming(name.host()).stream())
+                .allMatch(Router::isWithheld);
     }
 
     private List<PassthroughOwner> inTurn(ServiceTurn turn) {

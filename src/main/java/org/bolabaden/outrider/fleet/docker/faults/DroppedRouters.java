@@ -30,7 +30,10 @@ public final class DroppedRouters {
 
     public DroppedRouters(NodeName self, List<Container> running, TraefikConfig traefik) {
         this.self = self;
-        this.declared = running.stream().flatMap(LabelDeclaredRouter::of).toList();
+        this.declared = running.stream()
+                .filter(container -> !container.isOneOff())
+                .flatMap(LabelDeclaredRouter::of)
+                .toList();
         this.traefik = traefik;
     }
 

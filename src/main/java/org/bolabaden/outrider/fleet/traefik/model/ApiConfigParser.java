@@ -46,14 +46,16 @@ public final class ApiConfigParser {
         Set<Origin> origins = new HashSet<>();
         Set<Origin> split = new HashSet<>();
         Set<String> names = new HashSet<>();
-        for (JsonNode router : lists.routers()) {
+        List<JsonNode> routers =
+                lists.routers().stream().map(WithheldRule::restored).toList();
+        for (JsonNode router : routers) {
             names.add(router.path("name").asText());
             Origin.of(new TraefikConfigTree(router))
                     .filter(origin -> !origins.add(origin))
                     .ifPresent(split::add);
         }
         return new TraefikConfig.Routing(
-                named(lists.routers(), (name, router) -> {
+                named(routers, (name, router) -> {
                     String shortName = Origin.of(router)
                             .filter(origin -> names.contains(origin.name()) || split.contains(origin))
                             .map(Origin::name)

@@ -136,6 +136,11 @@ public record Router(
         return QUOTED_LOGIN.matcher(errors).replaceFirst("$1");
     }
 
+    /** Returns true if its container is refused, so that Traefik has a {@link WithheldRule} in place of this one's. */
+    public boolean isWithheld() {
+        return definition.at(WithheldRule.KEY).exists();
+    }
+
     /** Returns true if Outrider wrote this router. */
     public boolean isOwn() {
         return isOwn(name, definition);
@@ -159,6 +164,8 @@ public record Router(
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownConfigKeyFinder.of(definition, protocol.key(), "routers");
+        return UnknownConfigKeyFinder.of(definition, protocol.key(), "routers").stream()
+                .filter(key -> !key.equals(WithheldRule.KEY))
+                .toList();
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
+import org.bolabaden.outrider.support.process.SocketFile;
 
 /** The HTTP server for the commands on this node, with the file of its UNIX socket. */
 public final class CliSocketServer {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.report.api.connections;
+package org.bolabaden.outrider.support.process;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -13,7 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.bolabaden.outrider.support.process.UnixAddress;
 
 /**
  * A UNIX socket that only its user and group can open, from the moment it exists. It is created in a private directory,
@@ -37,7 +36,7 @@ public record SocketFile(Path path, ServerSocketChannel channel, Object key) imp
      *
      * @throws IOException with one line for the operator
      */
-    static SocketFile listen(Path path) throws IOException {
+    public static SocketFile listen(Path path) throws IOException {
         Path absolute = path.toAbsolutePath();
         requireFree(absolute);
         Path privateDirectory = absolute.resolveSibling(absolute.getFileName() + BESIDE);

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the {@link DockerFilter} keeps from Traefik. Immutable.
+ *
+ * <p>A refused container is listed by its name, so that it stays refused if it is recreated while Outrider is stopped.
+ * Labels are listed by the id, because they fit only the container that they were made for.
+ *
+ * @param entries those of the filter's map, whose keys are explained in the filter's haproxy.cfg
+ */
+public record RefusedContainers(Map<String, String> entries) {
+    /** The state in which Traefik sees all containers as they are. */
+    public static final RefusedContainers NONE = new RefusedContainers(Map.of());
+
+    private static final String HIDDEN = "hidden";
+
+    public RefusedContainers {
+        entries = Collections.unmodifiableMap(new TreeMap<>(entries));
+    }
+
+    /**
+     * Lists these containers.
+     *
+     * @param refused each with the JSON of the labels that replace its own; without one Traefik does not see it at all
+     */
+    public static RefusedContainers of(List<Map.Entry<ListedContainer, Optional<String>>> refused) {
+        Map<String, String> entries = new TreeMap<>();
+        refused.forEach(one -> {
+            entries.put(nameOf(one.getKey()), HIDDEN);
+            one.getValue().ifPresent(labels -> entries.put(one.getKey().id(), labels));
+        });
+        return new RefusedContainers(entries);
+    }
+
+    static RefusedContainers parse(String text) {
+        return new RefusedContainers(text.lines()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2 && !words[0].startsWith(":"))
+                .collect(Collectors.toMap(words -> words[0], words -> words[1], (first, _) -> first)));
+    }
+
+    List<String> lines() {
+        return entries.entrySet().stream()
+                .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
+                .toList();
+    }
+
+    public boolean has(ListedContainer container) {
+        return entries.containsKey(nameOf(container));
+    }
+
+    /** Returns true if Traefik sees the container in the same way with either list. */
+    public boolean treatsAlike(RefusedContainers other, ListedContainer container) {
+        return has(container) == other.has(container)
+                && entries.getOrDefault(container.id(), HIDDEN)
+                        .equals(other.entries.getOrDefault(container.id(), HIDDEN));
+    }
+
+    private static String nameOf(ListedContainer container) {
+        return "/" + container.name();
+    }
+}
