@@ -242,8 +242,8 @@ public record FirstListedState(
                 backend(inUse()),
                 lastDecision.isNew() ? since : lastDecision.since(),
                 Optional.empty(),
-                (lastDecision.isNew() ? "it is listed first" : lastDecision.proof())
-                        + ", and no other backend gets sessions; in services.yaml, '" + OneBackendRule.POOL_LINE
+                (lastDecision.isNew() ? "it is listed first, and no" : lastDecision.proof() + ", and no replica or")
+                        + " other backend gets sessions; in services.yaml, '" + OneBackendRule.POOL_LINE
                         + "' uses all, and 'primary: HOST' chooses one");
     }
 
