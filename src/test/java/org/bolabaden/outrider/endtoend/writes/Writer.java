@@ -13,9 +13,10 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 /** A client that writes to one project through one node until it or the fleet is closed, also while the project is down. */
 final class Writer implements AutoCloseable {
     /** Several writes fall into the second that a node may need to hear of a container. */
-    private static final Duration BETWEEN_WRITES = Duration.ofMillis(150);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(150);
 
-    private static final int STEADY = 8;
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+    private static final int STEADY = 6;
 
     private final Project project;
     private final FleetNode node;
@@ -33,14 +34,20 @@ final class Writer implements AutoCloseable {
     private void write(FleetClient client) {
         try (client) {
             while (!closed) {
+                long began = System.nanoTime();
                 ClientResponse response = client.ask(node, project.write());
                 lastAnswer = response.reachedContainer() ? response.seen("node") : "status " + response.status();
                 answeredInARow.updateAndGet(count -> response.reachedContainer() ? count + 1 : 0);
-                LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
+                LockSupport.parkNanos(pauseAfter(System.nanoTime() - began));
             }
         } catch (RejectedExecutionException fleetClosed) {
             // The clients' network has gone with the fleet.
         }
+    }
+
+    /** Writers slow down on a busy machine, where they would starve a node that boots. */
+    private static long pauseAfter(long latencyNanos) {
+        return Math.clamp(10 * latencyNanos, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos());
     }
 
     Project project() {
