@@ -19,8 +19,8 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
  * <ul>
  *   <li>A second copy starts on a node that has never heard of the first, as on the other side of a partition. To that
  *       node it is a lone container, which must be served.
- *   <li>A copy with a bind starts after the data's container was removed. Docker does not show whether the directory
- *       was filled, so this looks like a move.
+ *   <li>After the data's container was removed, a copy starts with a bind, or with a volume that a one-off container
+ *       or an earlier move has written. Docker does not show what they hold, so this looks like a move.
  *   <li>A copy starts while its node's Outrider is stopped. Traefik then serves new containers by design.
  * </ul>
  *
@@ -138,9 +138,9 @@ final class Owner {
 
     private List<Step> stepsOfASecondCopy(Copy copy) {
         List<Step> steps = new ArrayList<>();
-        boolean isEvidentlyEmpty =
-                project.kind().hasOwnVolume() && knowTheProject.contains(copy.node()) && !copy.wasEverUsed();
-        if (knowTheContainer.contains(copy.node()) || isEvidentlyEmpty) {
+        boolean evidentlyLacksTheData =
+                project.kind().hasOwnVolume() && knowTheProject.contains(copy.node()) && !copy.mayHaveBeenFilled();
+        if (knowTheContainer.contains(copy.node()) || evidentlyLacksTheData) {
             steps.add(step(home.exists() ? 2 : 6, "up", copy, () -> startRival(copy::up)));
             steps.add(step(1, "run", copy, () -> startRival(copy::startOneOff)));
         }
@@ -194,6 +194,7 @@ final class Owner {
         down(home);
         home.copyDataTo(there);
         home = there;
+        knowTheProject.clear();
     }
 
     private void arrive() {
