@@ -2,8 +2,8 @@
 
 import contextlib
 import http.server
+import itertools
 import json
-import queue
 import re
 import socketserver
 import threading
@@ -51,7 +51,9 @@ class Engine:
         self._containers = list(containers)
         self._inspected = {f"/containers/{one.name}/json": one.inspected() for one in containers}
         self._volumes = [_new_volume(one.volume) for one in containers if one.volume]
-        self._subscribers: list[tuple[str, queue.SimpleQueue[bytes]]] = []
+        self._events: list[dict[str, Any]] = []
+        self._changed = threading.Condition()
+        self._ended = False
 
     def start(self, container: Container) -> None:
         if container.volume:
@@ -63,20 +65,29 @@ class Engine:
         self._tell("container", "start", container.name, {"name": container.name})
 
     def _tell(self, kind: str, action: str, actor: str, attributes: dict[str, str]) -> None:
-        """Sends the event to the subscribers whose filter names its type."""
-        event = {"Type": kind, "Action": action, "Actor": {"ID": actor, "Attributes": attributes}, "timeNano": time.time_ns()}
-        for request, subscriber in self._subscribers:
-            if kind in request:
-                subscriber.put(json.dumps(event).encode() + b"\n")
+        with self._changed:
+            self._events.append({"Type": kind, "Action": action, "Actor": {"ID": actor, "Attributes": attributes}, "timeNano": time.time_ns()})
+            self._changed.notify_all()
 
     def end_streams(self) -> None:
-        for _, subscriber in self._subscribers:
-            subscriber.put(b"")
+        with self._changed:
+            self._ended = True
+            self._changed.notify_all()
 
     def subscribe(self, request: str) -> Iterator[bytes]:
-        events: queue.SimpleQueue[bytes] = queue.SimpleQueue()
-        self._subscribers.append((request, events))
-        return iter(events.get, b"")
+        """Returns the events of the types that the request's filter names, from now on or from its `since`."""
+        since = re.search(r"[?&]since=(\d+)", request)
+        first = int(since[1]) * 10**9 if since else time.time_ns()
+        return (json.dumps(event).encode() + b"\n" for event in self._all_events() if event["timeNano"] >= first and event["Type"] in request)
+
+    def _all_events(self) -> Iterator[dict[str, Any]]:
+        for number in itertools.count():
+            with self._changed:
+                while number == len(self._events) and not self._ended:
+                    self._changed.wait()
+            if self._ended:
+                return
+            yield self._events[number]
 
     def answer(self, path: str) -> Any:
         """Returns None for an unknown path."""
@@ -122,8 +133,11 @@ def serving(socket: str, containers: list[Container]) -> Iterator[Engine]:
             with contextlib.suppress(ConnectionError):
                 super().handle()
 
-    with socketserver.ThreadingUnixStreamServer(socket, Handler) as server:
-        server.daemon_threads = True
+    class Server(socketserver.ThreadingUnixStreamServer):
+        daemon_threads = True
+        request_queue_size = 128
+
+    with Server(socket, Handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
             yield engine

@@ -31,6 +31,7 @@ final class DockerSocket {
     private final Path file;
     private final BiFunction<HttpMessage, String, HttpMessage> api;
     private final List<Subscriber> eventReaders = new ArrayList<>();
+    private final List<JsonNode> published = new ArrayList<>();
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
     private volatile Optional<String> rawAnswer = Optional.empty();
     private Optional<String> firstEvent = Optional.empty();
@@ -103,7 +104,7 @@ final class DockerSocket {
                 asked.add(request.method() + " " + request.path().replaceFirst("\\?.*", ""));
                 String path = request.path().replaceAll("^/v[0-9.]+|\\?.*", "");
                 if (path.equals("/events")) {
-                    subscribe(new Subscriber(out, filtersOf(request)));
+                    subscribe(new Subscriber(out, filtersOf(request)), parameter(request, "since"));
                 } else if (rawAnswer.isPresent()) {
                     out.write(rawAnswer.get().getBytes(UTF_8));
                     return;
@@ -117,16 +118,27 @@ final class DockerSocket {
     }
 
     private static JsonNode filtersOf(HttpMessage request) {
-        Matcher filters = Pattern.compile("[?&]filters=([^&]+)").matcher(request.path());
-        return YamlFile.parse(filters.find() ? URLDecoder.decode(filters.group(1), UTF_8) : "{}");
+        return YamlFile.parse(parameter(request, "filters").orElse("{}"));
     }
 
-    private synchronized void subscribe(Subscriber reader) throws IOException {
+    private static Optional<String> parameter(HttpMessage request, String name) {
+        Matcher value = Pattern.compile("[?&]" + name + "=([^&]+)").matcher(request.path());
+        return value.find() ? Optional.of(URLDecoder.decode(value.group(1), UTF_8)) : Optional.empty();
+    }
+
+    private synchronized void subscribe(Subscriber reader, Optional<String> since) throws IOException {
         reader.out()
                 .write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
                         .getBytes(UTF_8));
         eventReaders.add(reader);
-        firstEvent.ifPresent(event -> send(reader, event));
+        since.map(Double::parseDouble)
+                .ifPresentOrElse(second -> replay(reader, second), () -> firstEvent.ifPresent(event -> send(reader, event)));
+    }
+
+    private void replay(Subscriber reader, double sinceSecond) {
+        published.stream()
+                .filter(event -> event.path("timeNano").asLong() >= sinceSecond * 1e9 && reader.wants(event))
+                .forEach(event -> send(reader, event.toString()));
     }
 
     synchronized void beginNewStreamsWith(String event) {
@@ -139,6 +151,7 @@ final class DockerSocket {
 
     /** Sends the event to those subscribers whose filters let it pass. */
     synchronized void publish(JsonNode event) {
+        published.add(event);
         eventReaders.removeIf(reader -> reader.wants(event) && !send(reader, event.toString()));
     }
 
