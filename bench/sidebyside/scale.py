@@ -101,6 +101,7 @@ def start(nodes: list[ScaleNode], containers: int) -> float:
         node.start_outrider()
     for node in nodes:
         node.start_haproxy()
+        node.await_filtering()
     for site, owner in scalefleet.last_plain_sites(nodes, containers):
         with nodes[0].client(site, owner) as client:
             await_that(f"{nodes[0].name} serves {site}", client.is_served, 4 * PATIENCE, nodes[0].outrider, 2 * POLL)

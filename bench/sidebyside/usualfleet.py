@@ -27,7 +27,7 @@ MOUNTS = {
     "/etc/haproxy": "etc/bolabaden/haproxy",
     "/etc/traefik": "etc/bolabaden/traefik",
     "/run/secrets": "etc/bolabaden/secrets",
-    "/run/docker-filter": "filter",
+    "/run/docker-filter": "docker-filter",
     "/run/haproxy": "var/lib/bolabaden/haproxy-run",
     "/var/run/docker.sock": "docker.sock",
     "/var/lib/outrider": "var/lib/bolabaden/outrider",
@@ -82,8 +82,8 @@ class UsualNode(Host):
         done = subprocess.run(command, env={"PATH": os.environ["PATH"], **shared_secrets}, stdin=subprocess.DEVNULL, capture_output=True, text=True)
         if done.returncode != 0:
             raise Missed(f"bootstrap.sh failed on {self.name}:\n{done.stdout}{done.stderr}")
-        # The path of a socket of HAProxy's has at most 97 bytes.
-        Path(self._directory, "filter").symlink_to(self._state / "docker-filter")
+        # The path of a socket of HAProxy's has at most 97 bytes, and Outrider knows the filter by its directory's name.
+        Path(self._directory, "docker-filter").symlink_to(self._state / "docker-filter")
         for file in [self._etc / "watcher.yaml", self._etc / "traefik/traefik.yml", self._etc / "docker-filter/haproxy.cfg", *self._etc.glob("traefik/dynamic/*")]:
             _replace(file, "|".join(MOUNTS), lambda path: f"{self._directory}/{MOUNTS[path[0]]}")
         for server in ("redis", "sentinel") if "redis" in self.PROFILES else ():
@@ -105,6 +105,12 @@ class UsualNode(Host):
         self.docker = self._stack.enter_context(dockerapi.serving(f"{self._directory}/docker.sock", self._containers()))
         self.start_filter()
         await_that(f"{self.name}'s Docker filter listens", (self._state / "docker-filter/docker.sock").exists, PATIENCE, self.started["docker-filter"])
+
+    def await_filtering(self) -> None:
+        """Makes sure that Traefik's lists pass Outrider, where the installer has arranged that."""
+        shared = self._state / "docker-filter/outrider"
+        if shared.exists():
+            await_that(f"{self.name}'s Outrider answers the Docker filter", (shared / "list.sock").exists, PATIENCE, self.outrider)
 
     def start_filter(self) -> None:
         self._start("docker-filter", [str(_pinned("haproxy")), "-db", "-f", str(self._etc / "docker-filter/haproxy.cfg")])
