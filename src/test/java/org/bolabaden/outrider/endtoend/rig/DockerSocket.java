@@ -132,7 +132,8 @@ final class DockerSocket {
                         .getBytes(UTF_8));
         eventReaders.add(reader);
         since.map(Double::parseDouble)
-                .ifPresentOrElse(second -> replay(reader, second), () -> firstEvent.ifPresent(event -> send(reader, event)));
+                .ifPresentOrElse(
+                        second -> replay(reader, second), () -> firstEvent.ifPresent(event -> send(reader, event)));
     }
 
     private void replay(Subscriber reader, double sinceSecond) {
