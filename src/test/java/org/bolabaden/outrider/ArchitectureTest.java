@@ -214,7 +214,8 @@ class ArchitectureTest {
                 .flatMap(start -> CallGraph.chains(start, isTo(EFFECTS)).stream());
 
         assertThat(chains)
-                .anyMatch(chain -> chain.matches(".*RoutingStateStore.* > AtomicFile.* > java.nio.file.Files.move.*"));
+                .anyMatch(chain -> chain.matches(
+                        ".*(RoutingStateStore|DockerFilter).* > Pending.commit > java.nio.file.Files.move.*"));
     }
 
     private static Predicate<JavaAccess<?>> isTo(Pattern members) {
