@@ -95,14 +95,14 @@ default_certificate() {
 }
 
 make_filter_files() {
-    local settings=${SETTINGS[BOLABADEN_ETC]}/docker-filter/haproxy.cfg
+    local file=${SETTINGS[BOLABADEN_ETC]}/docker-filter/haproxy.cfg
     if is_beside; then
-        put 0644 0:0 "$settings" <"$HERE/beside/docker-filter.cfg"
+        put 0644 0:0 "$file" <"$HERE/beside/docker-filter.cfg"
         return
     fi
     # The filter does not start without this file, which Outrider fills.
     put_once 0644 65532:65532 "${SETTINGS[BOLABADEN_STATE]}/docker-filter/outrider/refused.map" </dev/null
-    put 0644 0:0 "$settings" <"$HERE/docker-filter/haproxy.cfg"
+    put 0644 0:0 "$file" <"$HERE/docker-filter/haproxy.cfg"
 }
 
 make_files() {

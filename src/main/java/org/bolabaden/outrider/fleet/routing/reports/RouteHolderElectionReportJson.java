@@ -74,16 +74,16 @@ public record RouteHolderElectionReportJson(
             String kind,
             String source,
             String path,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String service,
+            Optional<String> service,
             Optional<Instant> madeEmpty)
             implements SkipIfInvalidRecord {
         static MountJson of(DataMount mount) {
-            return new MountJson(mount.kind().word(), mount.source(), mount.path(), mount.service(), mount.madeEmpty());
+            return new MountJson(mount.kind().word(), mount.source(), mount.path(), Optional.of(mount.service()).filter(name -> !name.isEmpty()), mount.madeEmpty());
         }
 
         Stream<DataMount> read() {
             return LowerCaseEnum.of(DataMount.Kind.values(), kind).stream()
-                    .map(known -> new DataMount(known, line(source), line(path), line(service), madeEmpty));
+                    .map(known -> new DataMount(known, line(source), line(path), line(service.orElse("")), madeEmpty));
         }
     }
 
@@ -97,7 +97,7 @@ public record RouteHolderElectionReportJson(
             List<CopyIdJson> waiting,
             String service,
             String container,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MountJson> data,
+            Optional<List<MountJson>> data,
             String turn,
             long turns)
             implements SkipIfInvalidRecord {
@@ -112,7 +112,7 @@ public record RouteHolderElectionReportJson(
                     one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
                     one.names().container(),
-                    one.data().mounts().stream().map(MountJson::of).toList(),
+                    Optional.of(one.data().mounts().stream().map(MountJson::of).toList()).filter(all -> !all.isEmpty()),
                     one.turn().node().value(),
                     one.turn().count());
         }
@@ -137,8 +137,7 @@ public record RouteHolderElectionReportJson(
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
                                     new HolderRecord.Names(line(service), line(container)),
                                     new OwnData(
-                                            data.stream()
-                                                    .limit(MAX_MOUNTS)
+                                            data.orElse(List.of()).stream().limit(MAX_MOUNTS)
                                                     .flatMap(MountJson::read)
                                                     .toList(),
                                             Set.of()),
