@@ -3,6 +3,7 @@ package org.bolabaden.outrider.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,8 @@ class ReleasedDryRunIT {
     @MethodSource("releases")
     void theReportHasEveryFieldOfEveryObservation(Path release, @TempDir Path directory) throws IOException {
         JsonNode recorded = Released.json(release.resolve("dry-run/observed.json"));
+        // A backend's actions are not stored: they are those of the HAProxy that runs now.
+        recorded.path("backends").forEach(backend -> ((ObjectNode) backend).remove("actions"));
         Path state = Released.copyOf(release.resolve("dry-run/state"), directory.resolve("state"));
         try (HaproxyProcess haproxy =
                         HaproxyProcess.of(HaproxyVersion.V2_6).backend("plain").start();
@@ -55,8 +58,8 @@ class ReleasedDryRunIT {
         if (json.isValueNode()) {
             values.put(path, REWORDED.contains(path.substring(path.lastIndexOf('.') + 1)) ? "text" : json.asText());
         } else if (json.isArray()) {
-            json.forEach(entry ->
-                    values.putAll(values(path + "[" + entry.path("server") + entry.path("began") + "]", entry)));
+            json.forEach(entry -> values.putAll(values(
+                    path + "[" + entry.path("backend") + entry.path("server") + entry.path("began") + "]", entry)));
         } else {
             json.properties().forEach(field -> values.putAll(values(path + "." + field.getKey(), field.getValue())));
         }
