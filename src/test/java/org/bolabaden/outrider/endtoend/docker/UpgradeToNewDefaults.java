@@ -17,7 +17,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class UpgradeToNewDefaults {
-    private static final String UPGRADE = "sudo helm-free-deploy/upgrade.sh";
+    private static final String BUILD = Nodes.JVM ? "" : " --build native";
+    private static final String UPGRADE = "sudo helm-free-deploy/upgrade.sh" + BUILD;
     private static final String POOL = "outrider.copies: pool";
     private static final String INSTALLED = """
             docker ps -q --no-trunc --filter label=com.docker.compose.project=bolabaden
@@ -83,7 +84,7 @@ class UpgradeToNewDefaults {
     @Test
     @Order(1)
     void theInstallerByHandStopsAsTheUpgradeOfOneNodeDoes() {
-        for (String command : List.of("sudo helm-free-deploy/bootstrap.sh", UPGRADE)) {
+        for (String command : List.of("sudo helm-free-deploy/bootstrap.sh" + BUILD, UPGRADE)) {
             assertThat(refused(command)).contains(notes.host(), "notes_data", POOL, "shell", "balance");
         }
     }
@@ -92,7 +93,7 @@ class UpgradeToNewDefaults {
     @Order(2)
     void theUpgradeOfTheFleetListsTheServicesOfAllNodesAndSoDoesItsDryRun() {
         for (String option : List.of("", " --dry-run")) {
-            assertThat(refused(ManualSection.UPGRADE.steps().getFirst() + option))
+            assertThat(refused(ManualSection.UPGRADE.steps().getFirst() + BUILD + option))
                     .contains("notes-notes-1 on node1", "notes-notes-1 on node2", photos.host(), "trial_data")
                     .containsOnlyOnce("shell in")
                     .doesNotContain("wiki");
@@ -127,5 +128,23 @@ class UpgradeToNewDefaults {
         });
         photos.awaitWrites();
         photos.assertAllWritesAreOn(nodes.second);
+    }
+
+    @Test
+    @Order(5)
+    void anUpgradedNodeKeepsARefusedContainerFromTraefikAlsoOverARestartOfItsFilter() {
+        nodes.compose(nodes.second, "trial", "up -d");
+        photos.awaitWrites();
+        nodes.awaitWords(nodes.second, "cat /var/lib/bolabaden/docker-filter/outrider/refused.map", "trial-photos-1");
+
+        nodes.second.sh("docker stop bolabaden-outrider-1; docker restart bolabaden-docker-filter-1");
+        photos.compose(nodes.second, "restart");
+        photos.awaitWrites();
+        nodes.second.sh("docker start bolabaden-outrider-1; docker restart bolabaden-docker-filter-1");
+        nodes.awaitWords(nodes.second, "outrider status", "trial");
+        photos.awaitWrites();
+
+        photos.assertAllWritesAreOn(nodes.second);
+        assertThat(photos.writesIn(nodes.second, "trial")).isEmpty();
     }
 }
