@@ -306,4 +306,23 @@ class RefusedContainersIT {
 
         assertThat(takers).containsOnly(NO_CONTAINER, "notes-2", "cards-2", "store-2");
     }
+
+    @Test
+    @Order(9)
+    @Tag("long")
+    void aContainerWithAnEmptyVolumeInPlaceOfTheDataTakesNoWrite() {
+        alder.docker().remove("tasks-2");
+        alder.docker().remove("tasks");
+        alder.docker().volumes().remove("tasks_data");
+
+        Set<String> takers = takersDuring(alder, List.of("tasks"), () -> {
+            alder.docker().run(container(alder, "tasks", "tasks-empty", "tasks"));
+            awaitCauses(alder, "tasks_data");
+            awaitReading(alder);
+        });
+
+        assertThat(takers).doesNotContain("tasks-empty");
+        assertThat(alder.outrider().run("forget", "tasks.example.org").exit()).isZero();
+        awaitServed(alder, "tasks", "tasks-empty");
+    }
 }
