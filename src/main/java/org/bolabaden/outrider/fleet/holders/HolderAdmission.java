@@ -57,8 +57,13 @@ public final class HolderAdmission {
     }
 
     /** Returns true while the peers may know of holders that this node has missed. */
-    public boolean awaitsRecords() {
+    private boolean awaitsRecords() {
         return step.stored().mayHaveMissedAHolder();
+    }
+
+    /** Returns true while a peer that has neither answered nor failed to may know of a successor to a holder here. */
+    public boolean awaitsFirstAnswers() {
+        return awaitsRecords() && !step.fleet().hasAskedAll() && mayLoseAHost();
     }
 
     /** Returns true if another node could take over a host of this node while it is off. */

@@ -39,8 +39,11 @@ final class DockerFilterUpdater implements AutoCloseable {
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration UNTIL_WOKEN = Duration.ofDays(1);
 
-    /** After a boot the peers usually answer within this time, and Traefik then needs only one reading. */
-    private static final Duration FOR_THE_PEERS = Duration.ofSeconds(2);
+    /**
+     * After a boot Traefik's list waits this long at most for the peers' first answers. A container that is admitted
+     * later costs Traefik's backoff and a second reading of all.
+     */
+    private static final Duration FOR_THE_PEERS = Duration.ofSeconds(10);
 
     private static final Duration GLANCE = Duration.ofMillis(10);
     private static final int REPORTED_AT = 3;
@@ -55,8 +58,7 @@ final class DockerFilterUpdater implements AutoCloseable {
     private volatile List<SecondContainer> second = List.of();
     private volatile Optional<ContainerListServer> server = Optional.empty();
 
-    // Only the server's thread uses this field.
-    private Optional<Deadline> heldUntil = Optional.empty();
+    private final Deadline heldUntil = Deadline.after(FOR_THE_PEERS);
 
     // The fields below are guarded by this object's lock.
     private Optional<List<ListedContainer>> listed = Optional.empty();
@@ -107,6 +109,10 @@ final class DockerFilterUpdater implements AutoCloseable {
         try {
             if (server.isEmpty()) {
                 server = Optional.of(new ContainerListServer(filter, this::answer));
+            }
+            // A loaded map would end the filter's own wait, and admit the holders of before the boot.
+            if (awaitsPeers()) {
+                return RETRY;
             }
             RoutingDecision decision = routing.get();
             // A new process leaves the routers that serve alone until it knows them.
@@ -167,7 +173,9 @@ final class DockerFilterUpdater implements AutoCloseable {
     }
 
     private void answer(ContainerListServer.Response response) {
-        awaitRecords();
+        while (awaitsPeers()) {
+            LockSupport.parkNanos(GLANCE.toNanos());
+        }
         synchronized (this) {
             try {
                 asked = true;
@@ -194,15 +202,11 @@ final class DockerFilterUpdater implements AutoCloseable {
         worker.wake();
     }
 
-    private void awaitRecords() {
-        Deadline end = heldUntil.orElseGet(() -> Deadline.after(FOR_THE_PEERS));
-        heldUntil = Optional.of(end);
-        while (!end.hasPassed()
+    private boolean awaitsPeers() {
+        return !heldUntil.hasPassed()
                 && holders(routing.get())
-                        .filter(one -> one.awaitsRecords() && one.mayLoseAHost())
-                        .isPresent()) {
-            LockSupport.parkNanos(GLANCE.toNanos());
-        }
+                        .filter(HolderAdmission::awaitsFirstAnswers)
+                        .isPresent();
     }
 
     private void judge(RoutingDecision decision) {
