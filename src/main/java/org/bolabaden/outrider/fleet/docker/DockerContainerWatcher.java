@@ -177,6 +177,9 @@ public final class DockerContainerWatcher implements Stage {
     private void list(DockerApi api, String version) throws IOException {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
+        if (!subscribed) {
+            volumes().subscribed(all);
+        }
         transitions.correct(all, now);
         ContainerData data = volumes().dataOf(all, () -> api.volumes(version), now);
         running = ContainerListParser.read(all, data);
@@ -211,6 +214,9 @@ public final class DockerContainerWatcher implements Stage {
         }
         JsonNode attributes = event.path("Actor").path("Attributes");
         String container = attributes.path("name").asText();
+        if (action.equals("start")) {
+            volumes().started(event.at("/Actor/ID").asText(container));
+        }
         if (action.equals("kill")) {
             String id = event.at("/Actor/ID").asText(container);
             String signal = attributes.path("signal").asText();

@@ -3,14 +3,22 @@ package org.bolabaden.outrider.fleet.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Keeps the {@link DockerVolumes} up to date, and those that began empty in {@code volumes.json} of the state
@@ -19,12 +27,19 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class DockerVolumeWatcher {
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "volumes");
 
+    /** Traefik's request for the list ends after five seconds. */
+    private static final Duration FOR_THE_EVENTS = Duration.ofSeconds(3);
+
+    private static final Duration GLANCE = Duration.ofMillis(5);
+
+    private final Set<String> started = ConcurrentHashMap.newKeySet();
     private final Path file;
     private final FailureReportingStateWriter writer;
     private final DockerVolumes volumes;
     private Map<String, Instant> written;
     private boolean outdated = true;
     private volatile DockerVolumes published;
+    private volatile boolean follows;
 
     @RegisterForReflection
     private record Stored(Map<String, Instant> madeEmpty) implements JsonRecord {}
@@ -38,8 +53,28 @@ final class DockerVolumeWatcher {
         this.published = volumes.copy();
     }
 
+    /** Records that all events up to this container's start have been taken. */
+    void started(String containerId) {
+        started.add(containerId);
+    }
+
+    /** Takes the first list of a subscription, whose containers have no event to come. */
+    void subscribed(JsonNode containers) {
+        running(containers).forEach(started::add);
+        follows = true;
+    }
+
+    private static Stream<String> running(JsonNode containers) {
+        return containers
+                .valueStream()
+                .filter(listed -> ContainerState.isRunning(listed)
+                        && !listed.path("Mounts").isEmpty())
+                .map(listed -> listed.path("Id").asText());
+    }
+
     /** Records that events may have been missed. */
     void lostDocker() {
+        follows = false;
         outdated = true;
     }
 
@@ -75,6 +110,10 @@ final class DockerVolumeWatcher {
             outdated = false;
         }
         volumes.usedBy(containers, now);
+        started.retainAll(containers
+                .valueStream()
+                .map(listed -> listed.path("Id").asText())
+                .collect(Collectors.toSet()));
         Map<String, Instant> next = volumes.madeEmpty();
         if (!next.equals(written) || writer.isBehind()) {
             writer.write(() -> FILE.write(file, new Stored(new TreeMap<>(next))));
@@ -84,8 +123,17 @@ final class DockerVolumeWatcher {
         return new ContainerData(containers, volumes);
     }
 
-    /** Returns the data of a list that may be newer than the last event, and remembers nothing of it. */
+    /**
+     * Returns the data of a list that may be newer than the last event. Only the events tell that a volume was made anew
+     * under its old name, so this waits for those of each new container, once and for a bounded time.
+     */
     ContainerData expectedDataOf(JsonNode containers, Supplier<JsonNode> list, Instant now) {
+        List<String> running = running(containers).toList();
+        Deadline end = Deadline.after(FOR_THE_EVENTS);
+        while (follows && !started.containsAll(running) && !end.hasPassed()) {
+            LockSupport.parkNanos(GLANCE.toNanos());
+        }
+        started.addAll(running);
         DockerVolumes known = published.copy();
         if (known.isOutdatedFor(containers)) {
             known.listed(list.get(), now);

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.concurrent.FutureTask;
 import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,6 +113,28 @@ class DockerVolumeWatcherTest {
         assertThat(startApplication())
                 .matches(DockerVolumeWatcherTest::beganEmpty)
                 .isNotEqualTo(first);
+    }
+
+    @Test
+    void aListThatIsAheadOfTheEventsWaitsForThem() throws Exception {
+        watcher.subscribed(containers);
+        createVolume();
+        OwnData first = startApplication();
+        ArrayNode ahead = containers.deepCopy();
+        ((ObjectNode) ahead.get(0)).put("Id", "successor");
+        FutureTask<OwnData> expected = new FutureTask<>(
+                () -> watcher.expectedDataOf(ahead, this::listVolumes, now).of(ahead.get(0)));
+        Thread reader = Thread.ofPlatform().start(expected);
+        while (!expected.isDone() && reader.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+
+        now = now.plusSeconds(1);
+        tell("destroy", "", true);
+        createVolume();
+        watcher.started("successor");
+
+        assertThat(expected.get()).matches(DockerVolumeWatcherTest::beganEmpty).isNotEqualTo(first);
     }
 
     @Test
