@@ -96,18 +96,17 @@ class DataOnTwoHosts {
         String site = ManualSection.START_A_CONTAINER.file().replace("wiki", "shop") + "    depends_on: [db]\n";
         String database = ManualSection.DATABASE
                 .file()
-                .replaceFirst("(?s).*\nservices:\n", "")
-                .replaceFirst(" *outrider.copies: .*\n", "");
+                .replaceFirst("(?s).*\nservices:\n", "");
         for (DockerHost node : nodes.both) {
             nodes.save(node, "shop", site + database.replace(first.address(), node.address()));
             nodes.compose(node, "shop", "up -d");
             nodes.awaitWords(node, NumberedWrites.sql("shop-db-1", "create table writes (id text)"), "CREATE TABLE");
             awaitShopOnTheFirst();
         }
-        nodes.awaitWords(second, "outrider status", "shop_data", "shop.example.org", "second copy of db");
+        nodes.awaitWords(second, "outrider status --all", "shop_data", "shop.example.org", "second copy of db");
 
         nodes.compose(first, "shop", "stop");
-        nodes.awaitWords(second, "outrider status", "is down");
+        nodes.awaitWords(second, "outrider status --all", "db is down");
         for (DockerHost node : nodes.both) {
             assertThat(nodes.hosts.get(node, "shop.example.org")).doesNotContain("served by");
             assertThat(insertThrough(node)).doesNotContain("INSERT");
@@ -142,7 +141,7 @@ class DataOnTwoHosts {
         nodes.type(first, "cp -r /srv/notes /srv/trial");
         nodes.compose(first, "trial", "up -d");
         notes.awaitWrites();
-        nodes.awaitWords(first, "outrider status", "trial");
+        nodes.awaitWords(first, "outrider status --all", "trial");
         notes.awaitWrites();
 
         notes.assertAllWritesAreOn(first);
