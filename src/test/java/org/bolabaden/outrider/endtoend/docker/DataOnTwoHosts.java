@@ -94,9 +94,7 @@ class DataOnTwoHosts {
     @Order(4)
     void theSecondCopyOfASiteWithADatabaseGetsNoClientAndItsDatabaseNoRow() {
         String site = ManualSection.START_A_CONTAINER.file().replace("wiki", "shop") + "    depends_on: [db]\n";
-        String database = ManualSection.DATABASE
-                .file()
-                .replaceFirst("(?s).*\nservices:\n", "");
+        String database = ManualSection.DATABASE.file().replaceFirst("(?s).*\nservices:\n", "");
         for (DockerHost node : nodes.both) {
             nodes.save(node, "shop", site + database.replace(first.address(), node.address()));
             nodes.compose(node, "shop", "up -d");
@@ -195,37 +193,42 @@ class DataOnTwoHosts {
         assertThat(notes.writesIn(second, "notes")).isEmpty();
     }
 
+    /** The site is a new one: a node that had a refused copy in the last ten minutes needs {@code outrider forget}. */
     @Test
     @Order(10)
     void aMoveByTheManualNeedsNoOtherCommand() {
-        notes.compose(second, "down -v");
-        notes.start(first);
-        notes.awaitWrites();
+        WrittenSite diary = new WrittenSite(nodes, "diary");
+        diary.start(first);
+        diary.awaitWrites();
 
         ManualSection.MOVE_AN_APPLICATION.blocks("console").stream()
                 .flatMap(block -> TypedCommand.of(block).stream())
                 .forEach(typed -> nodes.type(
                         typed.machine().equals("node1") ? first : second,
-                        typed.command().replace("10.8.0.3", second.address())));
-        notes.awaitWrites();
+                        typed.command().replace("10.8.0.3", second.address()).replace("notes", "diary")));
+        diary.awaitWrites();
 
-        notes.assertAllWritesAreOn(second);
+        diary.assertAllWritesAreOn(second);
     }
 
     @Test
     @Order(11)
     void anEmptyVolumeGetsNoWriteUntilTheOwnerForgetsTheOldOne() {
-        notes.compose(second, "down -v");
-        notes.compose(second, "up -d");
+        WrittenSite photos = new WrittenSite(nodes, "photos");
+        photos.start(second);
+        photos.awaitWrites();
 
-        assertThat(notes.write()).isZero();
-        nodes.awaitWords(second, "outrider status", "notes_data", "outrider forget");
-        System.out.print(nodes.tries(second, "outrider status").said());
-        assertThat(notes.write()).isZero();
-        assertThat(notes.writesIn(second, "notes")).isEmpty();
+        photos.compose(second, "down -v");
+        photos.compose(second, "up -d");
 
-        nodes.type(second, "sudo outrider forget " + notes.host());
-        notes.awaitWrites();
-        assertThat(notes.writesIn(second, "notes")).isNotEmpty();
+        assertThat(photos.write()).isZero();
+        nodes.awaitWords(second, "outrider status --all", "photos_data", "outrider forget");
+        System.out.print(nodes.tries(second, "outrider status --all").said());
+        assertThat(photos.write()).isZero();
+        assertThat(photos.writesIn(second, "photos")).isEmpty();
+
+        nodes.type(second, "sudo outrider forget " + photos.host());
+        photos.awaitWrites();
+        assertThat(photos.writesIn(second, "photos")).isNotEmpty();
     }
 }
