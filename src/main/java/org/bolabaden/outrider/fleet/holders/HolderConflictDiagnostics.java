@@ -119,13 +119,17 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 .findFirst()
                 .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
                 .orElse("");
+        String which = candidate.node().equals(holder.node())
+                ? "Run 'docker compose down' for " + candidate.id() + " if it lacks the data. If you remove "
+                        + holder.id() + " instead,"
+                : "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
+                        + holder.node() + ", or that node is lost,";
         return Cause.ofConfiguration(
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
                 text().whyRefused(candidate) + earlier,
-                "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
-                        + holder.node() + ", or that node is lost, also run " + text().forget() + ".",
+                which + " also run " + text().forget() + ".",
                 since);
     }
 

@@ -178,6 +178,7 @@ class RefusedContainersIT {
             alder.docker().run(container(alder, "cache", "cache-2", "cache", "com.docker.compose.container-number=2"));
             awaitCauses(alder, "the container cache-2 on alder is denied traffic");
             awaitCauses(birch, "a second copy of diary.example.org on alder is denied traffic");
+            awaitCauses(birch, "of the project diary2 on alder if it lacks the data");
             awaitReading(alder);
         });
 
