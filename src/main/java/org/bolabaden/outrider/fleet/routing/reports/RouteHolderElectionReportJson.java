@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Comparator;
@@ -70,15 +69,15 @@ public record RouteHolderElectionReportJson(
         }
     }
 
-    record MountJson(
-            String kind,
-            String source,
-            String path,
-            Optional<String> service,
-            Optional<Instant> madeEmpty)
+    record MountJson(String kind, String source, String path, Optional<String> service, Optional<Instant> madeEmpty)
             implements SkipIfInvalidRecord {
         static MountJson of(DataMount mount) {
-            return new MountJson(mount.kind().word(), mount.source(), mount.path(), Optional.of(mount.service()).filter(name -> !name.isEmpty()), mount.madeEmpty());
+            return new MountJson(
+                    mount.kind().word(),
+                    mount.source(),
+                    mount.path(),
+                    Optional.of(mount.service()).filter(name -> !name.isEmpty()),
+                    mount.madeEmpty());
         }
 
         Stream<DataMount> read() {
@@ -112,7 +111,8 @@ public record RouteHolderElectionReportJson(
                     one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
                     one.names().container(),
-                    Optional.of(one.data().mounts().stream().map(MountJson::of).toList()).filter(all -> !all.isEmpty()),
+                    Optional.of(one.data().mounts().stream().map(MountJson::of).toList())
+                            .filter(all -> !all.isEmpty()),
                     one.turn().node().value(),
                     one.turn().count());
         }
@@ -137,7 +137,8 @@ public record RouteHolderElectionReportJson(
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
                                     new HolderRecord.Names(line(service), line(container)),
                                     new OwnData(
-                                            data.orElse(List.of()).stream().limit(MAX_MOUNTS)
+                                            data.orElse(List.of()).stream()
+                                                    .limit(MAX_MOUNTS)
                                                     .flatMap(MountJson::read)
                                                     .toList(),
                                             Set.of()),
