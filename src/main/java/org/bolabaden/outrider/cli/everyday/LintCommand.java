@@ -42,6 +42,7 @@ import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileW
 import org.bolabaden.outrider.config.registry.load.warnings.MissingHaproxySocketWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.MissingKeyWarnings;
 import org.bolabaden.outrider.config.registry.load.warnings.NodeNameWarnings;
+import org.bolabaden.outrider.config.registry.load.warnings.SafeDefaults;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -53,6 +54,7 @@ import org.bolabaden.outrider.health.replicas.LikelyRedisPoolDetector;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.OutputUpdaterFactory;
 import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -162,6 +164,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         OneBackendRule.changes(registry).stream(),
                         LikelyRedisPoolDetector.failoverHints(registry).stream())
                 .forEach(line -> terminal().remark("note: " + line));
+        closedByDefault(where, settings, registry).forEach(line -> terminal().remark("note: " + line));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
@@ -243,20 +246,34 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     private static List<String> socketCauses(NodeSettings settings, String socket) {
+        return sidecarCauses(settings, CauseKind.SOCKET)
+                // The file that is checked may name another socket than the sidecar has started with.
+                .filter(line -> line.contains(socket.replaceFirst("^unix@", "") + " "))
+                .toList();
+    }
+
+    /** Only the running sidecar knows what is closed of the containers, and it runs only this node's own files. */
+    private Stream<String> closedByDefault(Path where, NodeSettings settings, Registry registry) {
+        return Stream.concat(
+                        SafeDefaults.closedIn(settings, registry).stream().map(ClosedByDefault::line),
+                        where.equals(configOption())
+                                ? sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
+                                : Stream.empty())
+                .distinct();
+    }
+
+    private static Stream<String> sidecarCauses(NodeSettings settings, CauseKind kind) {
         try {
             return new SidecarClient(settings)
                     .get("/api/v1/overview")
                     .path("causes")
                     .valueStream()
-                    .filter(cause -> cause.path("kind").asText().equals(CauseKind.SOCKET.word()))
+                    .filter(cause -> cause.path("kind").asText().equals(kind.word()))
                     .map(cause -> cause.path("title").asText() + ": "
                             + cause.path("why").asText() + ". "
-                            + cause.path("next").asText())
-                    // The file that is checked may name another socket than the sidecar has started with.
-                    .filter(line -> line.contains(socket.replaceFirst("^unix@", "") + " "))
-                    .toList();
+                            + cause.path("next").asText());
         } catch (IOException notRunning) {
-            return List.of();
+            return Stream.empty();
         }
     }
 

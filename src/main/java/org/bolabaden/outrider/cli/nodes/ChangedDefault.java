@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -30,7 +31,12 @@ enum ChangedDefault implements LowerCaseEnum {
      *
      * @param fix the lines with which the owner says what the service shall do
      */
-    record Finding(String change, String fix) {}
+    record Finding(String change, String fix) {
+
+        static Finding of(ClosedByDefault closed) {
+            return new Finding(closed.change(), closed.fix());
+        }
+    }
 
     /** Returns what the defaults would change that the node does not have yet. */
     static List<Finding> findings(Node node, Set<String> present) {

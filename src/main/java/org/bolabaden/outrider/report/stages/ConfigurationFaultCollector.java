@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.PortConflictWarning;
+import org.bolabaden.outrider.config.registry.load.warnings.SafeDefaults;
 import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -110,6 +111,8 @@ final class ConfigurationFaultCollector {
         stages.services().services().values().forEach(service -> found.addOwnPort(service, primaries));
         found.causes.addAll(FirewalledPorts.causes(
                 stages.registry().directory(), stages.services().services().values(), now));
+        SafeDefaults.closedIn(stages.settings(), stages.services())
+                .forEach(closed -> found.causes.add(closed.note(now)));
         return found.causes;
     }
 

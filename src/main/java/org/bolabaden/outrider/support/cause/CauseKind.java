@@ -146,6 +146,8 @@ public enum CauseKind implements LowerCaseEnum {
     STUCK,
     /** A node names a Traefik that is not its own. */
     EDGE,
+    /** A default keeps something closed that the user may want open. */
+    CLOSED_BY_DEFAULT,
     /** A shared name may let strangers in. */
     SHARED,
     /** The installer's firewall rules against forged client addresses are not loaded. */

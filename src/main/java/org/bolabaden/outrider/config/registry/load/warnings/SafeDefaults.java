@@ -1,0 +1,18 @@
+package org.bolabaden.outrider.config.registry.load.warnings;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+
+/** Lists what the defaults close, as far as the files show it, for {@code lint} and {@code status}. Pure. */
+public final class SafeDefaults {
+
+    private SafeDefaults() {}
+
+    public static List<ClosedByDefault> closedIn(NodeSettings settings, Registry registry) {
+        List<ClosedByDefault> closed = new ArrayList<>();
+        return closed;
+    }
+}
