@@ -18,9 +18,9 @@ import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
 /**
  * The containers of one host in the two forms that Traefik reads: a file, and Docker's labels. A server is written
  * {@code container://NAME} for HTTP, and else {@code tcp://NAME}, {@code tls://NAME}, {@code greeting://NAME} or
- * {@code udp://NAME}.
+ * {@code udp://NAME}. Outrider's own labels stand under {@code outrider}, and only Docker has them.
  */
-final class Labels {
+public final class Labels {
     private static final List<String> PROTOCOLS = List.of("http", "tcp", "udp");
     private static final List<String> SECTIONS = List.of("routers", "middlewares", "services");
     private static final Pattern SERVER = Pattern.compile("(container|tcp|tls|greeting|udp)://([\\w-]+)");
@@ -33,7 +33,7 @@ final class Labels {
     private final List<Container> containers = new ArrayList<>();
 
     /** On an installer's node the file gets only what labels cannot say. Any other host has no Docker. */
-    Labels(Stream<JsonNode> all, FleetNode host) {
+    public Labels(Stream<JsonNode> all, FleetNode host) {
         this.host = host;
         all.map(container -> withAddresses(container, host)).forEach(container -> {
             boolean labelled = host.isInstalled() && container.findValue("routers") != null && !needsAFile(container);
@@ -49,7 +49,7 @@ final class Labels {
     }
 
     /** Puts these containers in the place of all that the host has. */
-    void deploy() {
+    public void deploy() {
         host.label("labels", Yaml.write(file));
         if (host.isInstalled()) {
             host.docker().replaceAll(containers);
@@ -96,6 +96,7 @@ final class Labels {
         byService.forEach((service, routers) -> {
             String name = routers.fieldNames().next();
             Map<String, String> labels = new TreeMap<>(Map.of("traefik.enable", "true"));
+            flatten("outrider", sections.path("outrider"), labels);
             flatten("traefik." + protocol + ".routers", routers, labels);
             flatten("traefik." + protocol + ".middlewares", sections.path("middlewares"), labels);
             // Traefik ignores a container that has no port, even if its routers lead elsewhere.

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Reads and writes the trees that Traefik's files are made of. */
-final class Yaml {
+public final class Yaml {
     static final YAMLMapper MAPPER = YAMLMapper.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .disable(YAMLGenerator.Feature.SPLIT_LINES)
@@ -18,11 +18,11 @@ final class Yaml {
 
     private Yaml() {}
 
-    static ObjectNode object() {
+    public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    static JsonNode read(String form, Object... values) {
+    public static JsonNode read(String form, Object... values) {
         try {
             return MAPPER.readTree(form.formatted(values));
         } catch (IOException failed) {
@@ -30,7 +30,7 @@ final class Yaml {
         }
     }
 
-    static String write(Object tree) {
+    public static String write(Object tree) {
         try {
             return MAPPER.writeValueAsString(tree);
         } catch (IOException failed) {
