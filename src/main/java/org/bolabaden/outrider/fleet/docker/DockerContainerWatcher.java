@@ -69,6 +69,8 @@ public final class DockerContainerWatcher implements Stage {
     private ContainerStates states =
             new ContainerStates(Map.of(), RequesterIndex.of(List.of()), Set.of(), List.of(), ContainerActivity.NONE);
     private Instant listedAt = Instant.EPOCH;
+    // A list that was ahead of this event has taken a volume that was made anew for the earlier one.
+    private boolean volumeCame;
     private int failures;
 
     /** Docker's list of all containers, as it came and as it was read. */
@@ -193,6 +195,7 @@ public final class DockerContainerWatcher implements Stage {
         vanished = vanishedDetector.listed(all, running, now);
         stuck = stuckDetector.listed(all, now);
         listedAt = now;
+        volumeCame = false;
         subscribed = true;
         if (failures >= REPORTED_AT) {
             events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
@@ -206,6 +209,7 @@ public final class DockerContainerWatcher implements Stage {
                 event.path("Action").asText(event.path("status").asText()).replaceFirst(":.*", "");
         if (event.path("Type").asText().equals("volume")) {
             volumes().onEvent(event, () -> api.volumes(version), clock.instant());
+            volumeCame |= action.equals("create");
             return;
         }
         // These are subscribed for the volumes' sake.
@@ -247,7 +251,7 @@ public final class DockerContainerWatcher implements Stage {
                 };
         // List the containers again only if the event is newer than the last listing, so that forty containers that
         // start at once cause only a few requests to Docker.
-        if (outdated || time(event).isAfter(listedAt)) {
+        if (outdated || volumeCame || time(event).isAfter(listedAt)) {
             list(api, version);
         }
         eventListener.run();

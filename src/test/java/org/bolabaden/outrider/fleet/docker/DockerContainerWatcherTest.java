@@ -8,12 +8,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.endtoend.rig.Mount;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
+import org.bolabaden.outrider.endtoend.rig.Volume;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +110,28 @@ class DockerContainerWatcherTest {
         docker.runs(REDIS).tell("{\"Action\": \"start\", \"Actor\": {\"Attributes\": {\"name\": \"cache\"}}}");
 
         await().until(() -> heard.contains(List.of("cache")));
+    }
+
+    @Test
+    void aVolumeThatIsMadeAnewIsSeenAlsoIfTheListWasAheadOfItsEvents() {
+        await().until(() -> stage.seen().isPresent());
+        docker.run(docker.container("shop").mounting(Mount.volume("shop_data", "/data")));
+        await().until(() -> madeEmpty().isPresent());
+        Optional<Instant> first = madeEmpty();
+
+        docker.volumes().remove("shop_data");
+        docker.volumes().create(Volume.local("shop_data"));
+        docker.tell("{\"Action\":\"start\",\"timeNano\":1,\"Actor\":{\"Attributes\":{\"name\":\"shop\"}}}");
+
+        await().untilAsserted(() -> assertThat(madeEmpty()).isPresent().isNotEqualTo(first));
+    }
+
+    private Optional<Instant> madeEmpty() {
+        return stage.seen().stream()
+                .flatMap(seen -> seen.running().stream())
+                .flatMap(container -> container.data().mounts().stream())
+                .flatMap(mount -> mount.madeEmpty().stream())
+                .findFirst();
     }
 
     @Test
