@@ -48,8 +48,16 @@ record HolderRules(
                         && candidates.at(place).anyMatch(other::hasRouterOf))
                 .max(Comparator.comparingLong(HolderRecord::term))
                 .map(other -> other.at(place))
-                .or(() -> candidates.first(place).map(first -> recorded(place, first, known, inherited)))
+                .or(() -> candidates
+                        .first(place)
+                        .filter(_ -> needsRecord(place))
+                        .map(first -> recorded(place, first, known, inherited)))
                 .filter(first -> place.isPort() || candidates.copyPolicy(first).takesTurns());
+    }
+
+    private boolean needsRecord(ClaimedPlace place) {
+        return place.isPort()
+                || candidates.at(place).anyMatch(one -> one.copyPolicy().takesTurns());
     }
 
     private HolderRecord recorded(

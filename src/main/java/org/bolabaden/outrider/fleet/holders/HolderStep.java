@@ -34,9 +34,10 @@ public record HolderStep(
     /**
      * What the step needs beside the present input.
      *
+     * @param merged the stored records, merged with those of the peers
      * @param names the name that the last decision gave the service at each port
      */
-    public record Before(StoredHolders stored, Map<ClaimedPlace, String> names) {}
+    public record Before(StoredHolders stored, StoredHolders merged, Map<ClaimedPlace, String> names) {}
 
     /**
      * Decides the holders.
@@ -49,7 +50,7 @@ public record HolderStep(
             HolderCandidates candidates,
             Map<TurnEligibility.Of, TurnEligibility> checked,
             BiPredicate<ClaimedPlace, ApplicationCopyId> removedHere) {
-        StoredHolders merged = before.stored().mergedWith(fleet);
+        StoredHolders merged = before.merged();
         Map<ClaimedPlace, HolderRecord> all = new TreeMap<>(merged.holders());
         all.values()
                 .removeIf(holder -> !holder.isAgreed() && !candidates.byPlace().containsKey(holder.place()));

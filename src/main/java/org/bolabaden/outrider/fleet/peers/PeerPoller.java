@@ -250,10 +250,15 @@ final class PeerPoller implements AutoCloseable {
                         + "; check that node's address in services.yaml or peers.list");
             }
             tag = response.tag();
-            // Unchanged routes keep their object, so that later comparisons succeed by identity.
+            // Unchanged routes and holders keep their object, so that later comparisons succeed by identity.
             routes = received.routes().equals(routes) ? routes : received.routes();
-            NodeReport report =
+            NodeReport read =
                     received.of(target.about()).withRoutes(routes, received.containers(), received.deadProxies());
+            NodeReport report = lastReport
+                    .flatMap(NodeReport::holders)
+                    .filter(last -> read.holders().equals(Optional.of(last)))
+                    .map(read::withHolders)
+                    .orElse(read);
             Outcome outcome = lastReport.filter(report::saysTheSameAs).isPresent() ? Outcome.SAME : Outcome.NEWS;
             lastReport = Optional.of(report);
             answered(lastReport, byToken);

@@ -61,22 +61,6 @@ record HolderState(
                 StateDirectoryLossRecovery.lacksContainers(input),
                 input.own().traefik().isPresent(),
                 input.recovering());
-        return steps.of(
-                HolderState.class,
-                List.of(this, nodes, collector, last, input.peers().holders(), input.checked(), input.drains(), read),
-                () -> decided(input, nodes, collector, last));
-    }
-
-    private HolderState decided(
-            FleetRoutingInput input,
-            ConfiguredNodes nodes,
-            HolderCandidateCollector collector,
-            Optional<Registry> last) {
-        FleetView fleet = view(input, nodes);
-        HolderCandidates candidates = collector.all(
-                stored.mergedWith(fleet),
-                !StateDirectoryLossRecovery.lacksContainers(input),
-                input.own().traefik().isPresent());
         Map<ClaimedPlace, String> names = new HashMap<>();
         last.stream()
                 .flatMap(registry -> registry.services().values().stream())
@@ -84,15 +68,38 @@ record HolderState(
                         && collector.registry().service(service.name()).isEmpty())
                 .forEach(service ->
                         names.put(ClaimedPlace.of(service), service.name().value()));
+        return steps.of(
+                HolderState.class,
+                List.of(
+                        stored,
+                        nodes,
+                        collector,
+                        names,
+                        input.peers().holders(),
+                        input.checked(),
+                        input.drains(),
+                        read),
+                () -> decided(input, nodes, collector, names));
+    }
+
+    private HolderState decided(
+            FleetRoutingInput input,
+            ConfiguredNodes nodes,
+            HolderCandidateCollector collector,
+            Map<ClaimedPlace, String> names) {
+        FleetView fleet = view(input, nodes);
+        StoredHolders merged = stored.mergedWith(fleet);
+        HolderCandidates candidates = collector.all(
+                merged,
+                !StateDirectoryLossRecovery.lacksContainers(input),
+                input.own().traefik().isPresent());
         HolderStep next = HolderStep.of(
-                new HolderStep.Before(stored, names), fleet, candidates, input.checked(), collector::isRemoved);
+                new HolderStep.Before(stored, merged, names), fleet, candidates, input.checked(), collector::isRemoved);
         return new HolderState(
                 next.stored(), Optional.of(next), next.holderOutcome(), next.report(), collector.kept(next));
     }
 
     static FleetView view(FleetRoutingInput input, ConfiguredNodes nodes) {
-        Map<NodeName, String> addresses = new HashMap<>();
-        nodes.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
 
         Map<NodeName, Set<NodeName>> drained = new HashMap<>();
         for (Drain drain : input.drains().all()) {
@@ -104,7 +111,7 @@ record HolderState(
         return new FleetView(
                 nodes.self(),
                 nodes.peers(),
-                addresses,
+                nodes.addresses(),
                 input.peers().holders(),
                 drained,
                 input.recovering(),

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,13 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param nodes the entries of services.yaml
  */
 public record ConfiguredNodes(NodeName self, Set<NodeName> peers, Map<NodeName, Node> nodes) {
+
+    /** Returns the address of each node that has one. */
+    public Map<NodeName, String> addresses() {
+        Map<NodeName, String> addresses = new HashMap<>();
+        nodes.forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
+        return addresses;
+    }
 
     /** Returns the fleet as a removed node has to see it. */
     public ConfiguredNodes alone() {
