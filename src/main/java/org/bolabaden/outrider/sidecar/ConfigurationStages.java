@@ -93,6 +93,7 @@ record ConfigurationStages(
         RoutingDecisionLoop.Inputs inputs = new RoutingDecisionLoop.Inputs(
                 haproxy::running,
                 peers::latestReports,
+                () -> peers.ask(registry.running()),
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
                 decided -> TurnEligibilityEvaluator.of(decided, callbacks::verdict, drains.inForce(), clock.instant()),

@@ -6,6 +6,7 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
@@ -64,16 +65,28 @@ public record DockerFilter(Path directory) {
     }
 
     /**
-     * Writes the file for the filter's next start.
+     * Writes the file for the filter's next start, if it differs.
      *
      * @param waits whether a filter that has just started holds Traefik back until Outrider answers
      * @throws IOException if the file cannot be written
      */
     public void save(RefusedContainers refused, boolean waits) throws IOException {
         String text = (waits ? ":wait yes\n" : "") + String.join("", refused.lines());
-        try (AtomicFile.Pending next = AtomicFile.prepare(map(), text.getBytes(StandardCharsets.UTF_8))) {
-            next.commit();
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (!Files.exists(map()) || !Arrays.equals(bytes, Files.readAllBytes(map()))) {
+            try (AtomicFile.Pending next = AtomicFile.prepare(map(), bytes)) {
+                next.commit();
+            }
         }
+    }
+
+    /**
+     * Lets Docker answer Traefik after a boot. The containers in the file stay refused.
+     *
+     * @throws IOException if the filter does not run
+     */
+    public void endWait() throws IOException {
+        command("add map " + map() + " :held yes", "");
     }
 
     /**

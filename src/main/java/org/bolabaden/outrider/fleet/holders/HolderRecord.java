@@ -109,6 +109,10 @@ public record HolderRecord(
                 && names.container().equals(other.names.container());
     }
 
+    boolean isInTermOf(HolderRecord other) {
+        return term == other.term && id.equals(other.id);
+    }
+
     boolean isAgreed() {
         return term > 0;
     }

@@ -115,6 +115,29 @@ public record StoredHolders(
         };
     }
 
+    /** Returns true if the peers' answers end the wait, and give no stored place to another holder. */
+    public boolean isConfirmedIn(FleetView fleet) {
+        StoredHolders merged = mergedWith(fleet);
+        return !merged.waits
+                && holders.values().stream()
+                        .allMatch(saved -> saved.isInTermOf(merged.holders.getOrDefault(saved.place(), saved)));
+    }
+
+    /**
+     * Returns true if this is the earlier state with records of further places. A node that loses those in a crash has
+     * given nothing away.
+     */
+    public boolean onlyAddsPlacesTo(StoredHolders earlier) {
+        Map<ClaimedPlace, HolderRecord> known = new LinkedHashMap<>(holders);
+        known.keySet().retainAll(earlier.holders.keySet());
+        return earlier.equals(with(
+                known,
+                notes.stream()
+                        .filter(note ->
+                                note.kind() != CandidateContainerStatus.Kind.RUNS || known.containsKey(note.place()))
+                        .toList()));
+    }
+
     /** Returns the stored holders as they count after the host has booted. */
     public StoredHolders afterBoot() {
         return new StoredHolders(

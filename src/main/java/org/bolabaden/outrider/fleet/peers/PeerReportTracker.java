@@ -79,6 +79,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private final FailureReportingStateWriter stateWriter;
     private Optional<Long> timer = Optional.empty();
     private volatile boolean started;
+    // The peers as the other stages know them. Guarded by changing.
+    private Peers told = Peers.NONE;
 
     /**
      * What the stage reads of the other stages. None is called while the stages are being made.
@@ -199,7 +201,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     /** Returns what this node says of itself in each request to a peer. */
     String senderHeader() {
-        return membership.header(inputs.version().get(), iterationsWithdrawn.get() > 1);
+        return membership.header(started ? inputs.version().get() : Optional.empty(), iterationsWithdrawn.get() > 1);
     }
 
     /**
@@ -230,16 +232,23 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     @Override
     public void configure(Configuration running) {
         membership.configure(running);
+        ask(running);
+        settings = Optional.of(running.settings());
+        store.follow(
+                running, PeerList.of(running.settings(), running.registry()).keySet());
+    }
+
+    /** Asks the peers for their reports. Until the stage has started, those reach only {@link #latestReports}. */
+    public void ask(Configuration running) {
         Map<NodeName, URI> desired = PeerList.of(running.settings(), running.registry());
         boolean byStore = running.settings().peers().store().isPresent();
         change(now -> now.following(desired, remembered, byStore, clock.instant()));
-        settings = Optional.of(running.settings());
+
         Optional<HealthCheckTlsSettings.Credentials> own = running.settings().clientCredentials();
         collector.follow(
                 running.settings().peers().showing(own),
                 byStore ? Map.of() : desired,
                 running.settings().discovery().isPresent());
-        store.follow(running, desired.keySet());
     }
 
     /** Returns the counts by which the nodes tell each other of their checks. */
@@ -310,9 +319,15 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     private void change(UnaryOperator<Peers> step) {
         synchronized (changing) {
-            Peers before = peers;
-            Peers after = step.apply(before).withoutLostRelays(clock.instant());
+            Peers after = step.apply(peers).withoutLostRelays(clock.instant());
             peers = after;
+            if (!started) {
+                latestReports.set(after.latestReports());
+                return;
+            }
+            Peers before = told;
+            told = after;
+
             boolean same = after.areAsBefore(before);
             if (!same) {
                 latestReports.set(after.latestReports());

@@ -66,12 +66,10 @@ final class DockerFilterUpdater implements AutoCloseable {
     private final KeyedMemoizer<String, ContainerStates.Requester> requesters = new KeyedMemoizer<>();
     private RefusedContainers inForce;
     private RefusedContainers seenByTraefik;
-    private Optional<Saved> saved = Optional.empty();
+
     private boolean loaded;
     private boolean asked;
     private int failures;
-
-    private record Saved(RefusedContainers refused, boolean waits) {}
 
     DockerFilterUpdater(
             DockerFilter filter,
@@ -231,12 +229,8 @@ final class DockerFilterUpdater implements AutoCloseable {
     }
 
     private void save(RoutingDecision decision) throws IOException {
-        Saved next = new Saved(
+        filter.save(
                 inForce, holders(decision).filter(HolderAdmission::mayLoseAHost).isPresent());
-        if (!saved.equals(Optional.of(next))) {
-            filter.save(next.refused(), next.waits());
-            saved = Optional.of(next);
-        }
     }
 
     private void fail(IOException failed) {

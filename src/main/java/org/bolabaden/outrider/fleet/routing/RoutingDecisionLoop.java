@@ -79,6 +79,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
      * What the stage reads and uses of the other stages.
      *
      * @param configured supplies the configuration of the user's files
+     * @param askPeers has the peers asked before the stages start
      * @param contact supplies which peers answer
      * @param checked gives the state of a decision's copies; it is not called for the first decision
      * @param caCopyFault supplies why HAProxy's copy of {@code discovery.ca_file} cannot be written
@@ -90,6 +91,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     public record Inputs(
             Supplier<Configuration> configured,
             Supplier<LatestPeerReports> peers,
+            Runnable askPeers,
             Supplier<PeerContact> contact,
             Supplier<Drains> drains,
             Function<RoutingDecision, Map<TurnEligibility.Of, TurnEligibility>> checked,
@@ -110,7 +112,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
      */
     public record Listeners(Runnable planner, Runnable peers, Runnable watch, Consumer<BackendId> checker) {}
 
-    /** Makes the first decision from what an earlier process knew. Asks neither Traefik, Docker nor a peer yet. */
+    /** Makes the first decision from what an earlier process knew. Asks neither Traefik nor Docker yet, and the peers only after a boot. */
     public RoutingDecisionLoop(Inputs inputs, Listeners listeners, EventSink events, InstantSource clock) {
         this.inputs = inputs;
         this.listeners = listeners;
@@ -124,6 +126,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
                 this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.store = new RoutingStateStore(inputs.stateDirectory(), events);
+        BootConfirmation.begin(store.last().holders(), inputs);
         this.sources = new FleetRoutingInputSources(
                 inputs, store.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new CurrentRoutingQueries(this::routing, sources);
@@ -245,7 +248,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
      */
     private void publish(RoutingDecision next) {
         StoredHolders holders = next.previous().holders.stored();
-        if (holders.equals(routing.get().previous().holders.stored())) {
+        StoredHolders before = routing.get().previous().holders.stored();
+        if (holders.equals(before) || holders.onlyAddsPlacesTo(before)) {
             routing.set(next);
             return;
         }

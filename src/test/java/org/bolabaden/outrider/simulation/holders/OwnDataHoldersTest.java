@@ -4,10 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
+import org.bolabaden.outrider.fleet.holders.FleetView;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +87,45 @@ class OwnDataHoldersTest {
                                 .contains("the volume shop_data at /data", "outrider.copies=pool")));
         first.runs = false;
         assertThat(writes()).containsOnly(NONE);
+    }
+
+    private boolean isConfirmedAtABoot(DatabaseHost host, DatabaseHost... answering) {
+        ConfiguredNodes nodes = ConfiguredNodes.of(host.files);
+        Map<NodeName, Optional<HolderReport>> reports = Stream.of(answering)
+                .collect(Collectors.toMap(
+                        peer -> peer.name,
+                        peer -> Optional.of(peer.decided().report().holders())));
+        PeerHolderReports heard = new PeerHolderReports(reports, reports.keySet(), Set.of());
+        return host.saved
+                .holders()
+                .isConfirmedIn(
+                        new FleetView(nodes.self(), nodes.peers(), nodes.addresses(), heard, Map.of(), false, true));
+    }
+
+    @Test
+    void aBootIsConfirmedByAPeerUntilTheHolderIsGivenUp() {
+        up(1, "shop", "shop_data");
+        node(1).powerOff();
+        fleet.pass(Duration.ofMinutes(1));
+
+        assertThat(isConfirmedAtABoot(node(1))).isFalse();
+        assertThat(isConfirmedAtABoot(node(1), node(2))).isTrue();
+        forget(2);
+        assertThat(isConfirmedAtABoot(node(1), node(2), node(3))).isFalse();
+    }
+
+    @Test
+    void onlyANewPlaceMayBeToldBeforeItIsSaved() {
+        fleet.settle();
+        StoredHolders none = node(1).saved.holders();
+        Database first = up(1, "shop", "shop_data");
+        StoredHolders held = node(1).saved.holders();
+        down(first);
+
+        assertThat(held).isNotEqualTo(none);
+        assertThat(held.onlyAddsPlacesTo(none)).isTrue();
+        assertThat(none.onlyAddsPlacesTo(held)).isFalse();
+        assertThat(node(1).saved.holders().onlyAddsPlacesTo(held)).isFalse();
     }
 
     @Test
