@@ -2,8 +2,10 @@ package org.bolabaden.outrider.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.bolabaden.outrider.oracle.exposure.ExposureOracle;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,5 +30,12 @@ class OracleIT {
 
         // The hop by headers may refuse any one route, but not all.
         assertThat(oracle.tally().sharedByHeaders()).as("%s", oracle.tally()).isGreaterThan(10);
+    }
+
+    @Test
+    void privateNodesDifferingCopiesAndListedSitesOpenNothingAndRefuseNobodyWithoutAReason(@TempDir Path directory)
+            throws IOException {
+        assertThat(ExposureOracle.run(directory, "7/PROXY/HOME+PUBLIC+PUBLIC/14-25"))
+                .isEmpty();
     }
 }
