@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.cli.everyday;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -174,7 +177,6 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .orElse(List.of()));
         warn(InsecureAccessAudit.lines(where, directory, settings, registry));
         warn(PasswordlessSentinelCheck.lines(registry));
-        warn(PublicTcpPortCheck.lines(settings, registry));
         warn(SecretFileLintCheck.lines(settings, registry));
         warn(directory.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
@@ -247,34 +249,38 @@ public final class LintCommand extends JsonOutputBaseCommand {
 
     private static List<String> socketCauses(NodeSettings settings, String socket) {
         return sidecarCauses(settings, CauseKind.SOCKET)
+                .map(LintCommand::line)
                 // The file that is checked may name another socket than the sidecar has started with.
                 .filter(line -> line.contains(socket.replaceFirst("^unix@", "") + " "))
                 .toList();
     }
 
     /** Only the running sidecar knows what is closed of the containers, and it runs only this node's own files. */
-    private Stream<String> closedByDefault(Path where, NodeSettings settings, Registry registry) {
-        return Stream.concat(
-                        SafeDefaults.closedIn(settings, registry).stream().map(ClosedByDefault::line),
-                        where.equals(configOption())
-                                ? sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
-                                : Stream.empty())
-                .distinct();
+    private Collection<String> closedByDefault(Path where, NodeSettings settings, Registry registry) {
+        Map<String, String> bySubject = new LinkedHashMap<>();
+        SafeDefaults.closedIn(settings, registry).forEach(closed -> bySubject.put(closed.subject(), closed.line()));
+        if (where.equals(configOption())) {
+            sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
+                    .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
+        }
+        return bySubject.values();
     }
 
-    private static Stream<String> sidecarCauses(NodeSettings settings, CauseKind kind) {
+    private static Stream<JsonNode> sidecarCauses(NodeSettings settings, CauseKind kind) {
         try {
             return new SidecarClient(settings)
                     .get("/api/v1/overview")
                     .path("causes")
                     .valueStream()
-                    .filter(cause -> cause.path("kind").asText().equals(kind.word()))
-                    .map(cause -> cause.path("title").asText() + ": "
-                            + cause.path("why").asText() + ". "
-                            + cause.path("next").asText());
+                    .filter(cause -> cause.path("kind").asText().equals(kind.word()));
         } catch (IOException notRunning) {
             return Stream.empty();
         }
+    }
+
+    private static String line(JsonNode cause) {
+        return cause.path("title").asText() + ": " + cause.path("why").asText() + ". "
+                + cause.path("next").asText();
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.cli.nodes;
 
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -17,14 +18,16 @@ enum ChangedDefault implements LowerCaseEnum {
     /** A container with data and without {@code outrider.copies} is no longer pooled. */
     OWN_DATA,
     /** A listed tcp service without {@code balance} uses one backend. */
-    ONE_BACKEND;
+    ONE_BACKEND,
+    /** A port without {@code public} refuses strangers, whatever {@code haproxy.tcp_bind} says. */
+    PRIVATE_PORTS;
 
     /**
      * What a node runs before its upgrade.
      *
      * @param containers the running ones
      */
-    record Node(String name, Registry registry, List<SharedName> names, List<Container> containers) {}
+    record Node(String name, NodeSettings settings, Registry registry, List<SharedName> names, List<Container> containers) {}
 
     /**
      * A service that the upgrade would change.
@@ -51,6 +54,7 @@ enum ChangedDefault implements LowerCaseEnum {
         return switch (this) {
             case OWN_DATA -> PoolsWithData.of(node);
             case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
+            case PRIVATE_PORTS -> PortsThatStrangersReach.of(node);
         };
     }
 

@@ -64,10 +64,10 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
             Registry registry = files().registry(settings);
             NodeName self = registry.nameOf(settings.node());
             if (settings.discovery().flatMap(discovery -> discovery.docker()).isEmpty()) {
-                return new ChangedDefault.Node(self.value(), registry, List.of(), List.of());
+                return new ChangedDefault.Node(self.value(), settings, registry, List.of(), List.of());
             }
             return new ChangedDefault.Node(
-                    self.value(), registry, SharedName.of(saved(settings), self), new DockerApi(docker).containers());
+                    self.value(), settings, registry, SharedName.of(saved(settings), self), new DockerApi(docker).containers());
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

@@ -82,7 +82,7 @@ final class OccupiedPorts {
 
     private static boolean isHeld(
             ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, TrialPortBinder binder) {
-        return haproxy.tcpBinds(service.port()).stream()
+        return haproxy.guardedBinds(service.port()).stream()
                 .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
                 .map(bind -> binder.fault(bind, haproxyBinds))
                 .flatMap(Optional::stream)

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param tcpAddresses the addresses to bind tcp services on, {@code *} for all of IPv4; one empty text for all
  *     addresses
  * @param publicPorts the ports of tcp services that are bound on all addresses instead, in ascending order
+ * @param publicNodes the other nodes' addresses that are not private
  * @param log where the access log goes, as {@code log} takes it: {@code stdout format raw}, {@code /dev/log}
  * @param ipv6 where IPv6 is bound besides IPv4
  * @param kept the parts of the user's own configuration that are kept
@@ -37,6 +40,7 @@ public record HaproxyModel(
         String certificate,
         List<String> tcpAddresses,
         List<Integer> publicPorts,
+        List<String> publicNodes,
         String log,
         Ipv6Model ipv6,
         PreservedConfigModel kept,
@@ -60,6 +64,7 @@ public record HaproxyModel(
                 certificate,
                 tcpAddresses,
                 publicPorts,
+                publicNodes,
                 log,
                 found,
                 users,
@@ -85,11 +90,39 @@ public record HaproxyModel(
         return tcpAddresses.getFirst();
     }
 
-    /** The addresses for a tcp service with that port, one for each {@code bind} line. */
+    /**
+     * The addresses for a tcp service with that port, one for each {@code bind} line of a section that lacks the {@link
+     * #guard}. Without {@code tcp_bind}, only the loopback then keeps a private port private.
+     */
     public List<String> tcpBinds(int port) {
+        return tcpBind().isEmpty() && !publicPorts.contains(port) ? List.of("127.0.0.1:" + port) : guardedBinds(port);
+    }
+
+    /** The addresses for a tcp service with that port, one for each {@code bind} line of a section with the guard. */
+    public List<String> guardedBinds(int port) {
         List<String> addresses = publicPorts.contains(port) ? List.of("") : tcpAddresses;
         return addresses.stream()
                 .flatMap(address -> ipv6.binds(address + ":" + port).stream())
+                .toList();
+    }
+
+    /**
+     * The lines by which a private port refuses all but private clients, the nodes and this machine. They judge the
+     * client's address, because behind NAT and in a bridge network strangers arrive at a private address too.
+     */
+    public List<String> guard(int port) {
+        if (publicPorts.contains(port)) {
+            return List.of();
+        }
+        return Stream.of(
+                        Stream.of(
+                                "tcp-request connection set-var(sess.dst) dst",
+                                "acl private_client src " + String.join(" ", AddressRange.PRIVATE),
+                                // HAProxy's src_is_local is true for every client where ip_nonlocal_bind is set.
+                                "acl private_client src,strcmp(sess.dst) eq 0"),
+                        publicNodes.stream().map(address -> "acl private_client src " + address),
+                        Stream.of("tcp-request connection reject unless private_client"))
+                .flatMap(lines -> lines)
                 .toList();
     }
 

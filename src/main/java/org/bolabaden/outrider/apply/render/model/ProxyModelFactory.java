@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import java.net.InetAddress;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
@@ -30,6 +32,9 @@ final class ProxyModelFactory {
                 haproxy.certificate().map(Object::toString).or(() -> ofFleet).orElse(""),
                 haproxy.tcpBind().beforePort(),
                 publicPorts(plan),
+                plan.hopConfig().peers().stream()
+                        .filter(address -> !AddressRange.areWith(InetAddress.ofLiteral(address), AddressRange.PRIVATE))
+                        .toList(),
                 haproxy.log().map(ProxyModelFactory::logTarget).orElse(""),
                 Ipv6Model.NONE,
                 PreservedConfigModel.NOTHING,

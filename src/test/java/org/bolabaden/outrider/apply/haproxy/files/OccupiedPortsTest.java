@@ -112,7 +112,7 @@ class OccupiedPortsTest {
                 ":443",
                 "",
                 List.of("127.0.0.1"),
-                List.of(),
+                List.of(), List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
                 PreservedConfigModel.NOTHING,

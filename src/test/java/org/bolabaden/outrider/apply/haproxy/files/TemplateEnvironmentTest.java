@@ -104,7 +104,7 @@ class TemplateEnvironmentTest {
                 ":443",
                 "",
                 List.of("*"),
-                List.of(),
+                List.of(), List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
                 PreservedConfigModel.NOTHING,

@@ -40,7 +40,7 @@ class RendererTest {
                     ":443",
                     "",
                     List.of("*"),
-                    List.of(),
+                    List.of(), List.of(),
                     "",
                     new Ipv6Model(false, Set.of()),
                     PreservedConfigModel.NOTHING,

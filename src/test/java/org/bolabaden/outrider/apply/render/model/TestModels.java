@@ -41,7 +41,7 @@ public final class TestModels {
                         ":443",
                         "",
                         List.of("*"),
-                        List.of(),
+                        List.of(), List.of(),
                         "",
                         new Ipv6Model(false, Set.of()),
                         PreservedConfigModel.NOTHING,

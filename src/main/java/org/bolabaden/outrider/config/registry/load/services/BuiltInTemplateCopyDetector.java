@@ -42,7 +42,7 @@ public final class BuiltInTemplateCopyDetector {
     }
 
     /** Returns the beginning of a file; empty if the file is blank or cannot be read. */
-    static Optional<String> text(Path file) {
+    public static Optional<String> text(Path file) {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }

@@ -50,7 +50,7 @@ record ProxyLoopDetector(NodeSettings settings, Predicate<String> ownAddress, bo
     private static boolean bindsLikeBuiltIn(String input) {
         return !input.startsWith("builtin:")
                 && BuiltInTemplateCopyDetector.text(Path.of(input))
-                        .filter(text -> text.contains("haproxy.tcpBinds("))
+                        .filter(text -> text.contains("haproxy.tcpBinds(") || text.contains("haproxy.guardedBinds("))
                         .isPresent();
     }
 

@@ -155,7 +155,8 @@ public final class SiteSchema {
     private static final Key<Boolean> PUBLIC = ScalarSchemas.flag(
             "public",
             false,
-            "Every node binds the port on all its addresses, regardless of haproxy.tcp_bind. A read pool stays"
+            "Every node accepts all clients at this port, on all its addresses. Otherwise the port takes only private"
+ + " clients and the nodes. A read pool stays"
                     + " private.");
 
     public static final List<Key<?>> OF_HTTP = List.of(

@@ -66,7 +66,7 @@ public final class HaproxySchema {
                             "\\*|\\[[0-9A-Fa-f:.]{2,45}\\]|[0-9]{1,3}(\\.[0-9]{1,3}){3}")
                     .onlyIf(text -> text.equals("*") || HostName.isAddress(text.replaceAll("[\\[\\]]", "")))),
             "The address, or a list of addresses, on which builtin:haproxy-tcp binds the ports of tcp services. Default: all,"
-                    + " IPv4 and IPv6.");
+                    + " IPv4 and IPv6. At any address, a port without `public` takes only private clients.");
     private static final Key<Path> PROGRAM = Key.optional(
             "program",
             FilePathSchemas.PLAIN_SCHEMA,

@@ -6,13 +6,15 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
-/** Lists what the defaults close, as far as the files show it, for {@code lint} and {@code status}. Pure. */
+/** Lists what the defaults close, as far as the files show it, for {@code lint} and {@code status}. */
 public final class SafeDefaults {
 
     private SafeDefaults() {}
 
     public static List<ClosedByDefault> closedIn(NodeSettings settings, Registry registry) {
         List<ClosedByDefault> closed = new ArrayList<>();
+        PrivatePortRule.closed(settings, PrivatePortRule.privatePorts(registry), List.of())
+                .ifPresent(closed::add);
         return closed;
     }
 }
