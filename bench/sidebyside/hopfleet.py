@@ -117,6 +117,7 @@ class Node(Host):
             "node": self.name,
             "state_dir": f"{self._directory}/state",
             "api": {"listen": f"{self.address}:9180"},
+            "peers": {"token_file": self._write("peers_token", "the-token-of-this-benchmark\n")},
             # The same container dies again and again: damping would rightly hold it down.
             "health_checks": {"flap": "off"},
             "traefik": {"https_entrypoint": "websecure"},

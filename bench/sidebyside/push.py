@@ -24,7 +24,7 @@ def measure(scratch: str, artefact: str, trials: int, say) -> str:
     _push(work, remote, free_port())
     api = outrider.Api(free_port())
     os.makedirs(node)
-    _write(node, "watcher.yaml", f'node: bench\napi: {{listen: "127.0.0.1:{api.port}"}}\nstate_dir: {node}/state\n')
+    _write(node, "watcher.yaml", f'node: bench\napi: {{listen: "127.0.0.1:{api.port}"}}\nstate_dir: {node}/state\nregistry_may: everything\n')
     _write(node, "distribution.yaml", f"method: git\nrepo: file://{remote}\ninterval: {INTERVAL}s\n")
     command = outrider.command(artefact) + ["run", "--config", node]
     delays = []

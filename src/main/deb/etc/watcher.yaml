@@ -6,7 +6,6 @@
 #  - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/bolabaden.yaml}
 # Where the other nodes, Prometheus and the status page reach this one: a private address, never a public one.
 api: {listen: "127.0.0.1:9180"}
-# Without registry_may, any user who can push to the registry can run commands and read files on this node. Set it to nothing, or to
-# {read_files_in: /etc/bolabaden/secrets/registry}, the directory of the passwords and certificates that the registry names.
-#registry_may: nothing
+# With a distribution.yaml, services.yaml may run no commands and read no files on this node. To let it name passwords and certificates:
+#registry_may: {read_files_in: /etc/bolabaden/secrets/registry}
 state_dir: /var/lib/outrider

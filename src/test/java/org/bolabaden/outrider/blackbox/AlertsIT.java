@@ -207,7 +207,7 @@ class AlertsIT {
                                 .formatted(Sidecar.freePort(), one.port()))
                 .push();
         Sidecar sidecar = keep(new Sidecar(own));
-        sidecar.watcher("node: node-d\n")
+        sidecar.watcher("node: node-d\nregistry_may: {use_loopback: true}\n")
                 .write("distribution.yaml", "method: git\nrepo: %s\ninterval: 1s\n".formatted(repository.url()))
                 .launch();
         return sidecar;

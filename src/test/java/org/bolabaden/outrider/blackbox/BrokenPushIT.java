@@ -66,7 +66,7 @@ class BrokenPushIT {
         Files.writeString(directory.resolve("signers"), GitRepository.signer("alice@example.org", key));
         good();
         sidecar = new Sidecar(directory)
-                .watcher("node: n1\n")
+                .watcher("node: n1\nregistry_may: {use_loopback: true}\n")
                 .write("distribution.yaml", """
                         method: git
                         repo: %s

@@ -51,7 +51,7 @@ class DistributionIT {
     void aRepositoryAndANode() throws IOException {
         repository = new GitRepository(Files.createDirectories(root.resolve("remote")));
         directory = Files.createDirectories(root.resolve("node"));
-        sidecar = new Sidecar(directory).watcher("node: n1\n");
+        sidecar = new Sidecar(directory).watcher("node: n1\nregistry_may: {use_loopback: true}\n");
     }
 
     @AfterEach

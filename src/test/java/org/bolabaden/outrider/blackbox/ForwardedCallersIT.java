@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No token is set, so that who is on this machine may drain: and strangers reach the sidecar through a proxy that is on
+ * No token is set, so that the sidecar's user may drain: and strangers reach the sidecar through a proxy that is on
  * it as well.
  */
 @GuardsOrWrites
@@ -260,7 +260,31 @@ class ForwardedCallersIT {
     }
 
     @Test
-    void whoIsOnThisMachineDrainsByCurl() throws Exception {
+    void anotherUserOfThisMachineDrainsNothing() throws Exception {
+        assumeTrue(ROOT, "only root can act as another user");
+        String url = "http://127.0.0.1:" + unnamed.port() + DRAIN;
+
+        Process curl = new ProcessBuilder(
+                        "setpriv",
+                        "--reuid=4321",
+                        "--regid=4321",
+                        "--clear-groups",
+                        "curl",
+                        "-sS",
+                        "--noproxy",
+                        "*",
+                        "-X",
+                        "PUT",
+                        url)
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("403", "uid 4321", "set api.token_file");
+    }
+
+    @Test
+    void theSidecarsUserDrainsByCurl() throws Exception {
         for (String host : List.of("127.0.0.1", "localhost")) {
             for (String method : List.of("PUT", "DELETE")) {
                 Process curl = new ProcessBuilder(

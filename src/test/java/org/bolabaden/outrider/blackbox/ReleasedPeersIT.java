@@ -120,12 +120,23 @@ class ReleasedPeersIT {
 
     @ParameterizedTest
     @MethodSource("oldestAndNewest")
-    void withoutATokenTheyAreWhatTheyWere(String commit) throws IOException {
+    void withoutATokenTodaysNodeTakesNoDrainFromItsPeer(String commit) throws IOException {
         twoNodes(commit);
         startBothAtOnce("");
 
         awaitPeers(false);
-        assertDrainsAreShared();
+
+        String before = peerOf(TODAY).path("registry").asText();
+
+        change(EARLIER, "PUT", EARLIER);
+        nodes.sidecar(EARLIER).services(nodes.registry().replace("8000", "8001"));
+
+        // The report with the edit has the drain too.
+        await().atMost(SOON)
+                .until(() -> !peerOf(TODAY).path("registry").asText().equals(before));
+        assertThat(isDrained(EARLIER, EARLIER)).isTrue();
+        assertThat(isDrained(TODAY, EARLIER)).isFalse();
+        assertThat(nodes.sidecar(TODAY).get("/api/v1/overview").body()).contains("peers: {token_file: FILE}");
     }
 
     @ParameterizedTest

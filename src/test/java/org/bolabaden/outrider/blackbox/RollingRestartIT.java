@@ -48,7 +48,10 @@ class RollingRestartIT {
                     .services(nodes.registry().replace("port: 8000", "port: 8000\n    check: {type: http, path: /}"))
                     .write(
                             "watcher.yaml",
-                            nodes.watcher(number, "", "haproxy: {socket: %s}".formatted(home.resolve("haproxy.sock"))));
+                            nodes.watcher(
+                                    number,
+                                    "token_file: " + Files.writeString(home.resolve("token"), "s3cret\n") + ", ",
+                                    "haproxy: {socket: %s}".formatted(home.resolve("haproxy.sock"))));
             startStack(number);
         }
         nodes.numbers().forEach(this::awaitReady);

@@ -63,6 +63,8 @@ final class UpgradedNode implements AutoCloseable {
                 Instant.parse(Files.readString(record.resolve("time")).strip());
         List<String> command = new ArrayList<>(List.of(
                 "env",
+                // The changelog's step for a distributed services.yaml that names the loopback.
+                "OUTRIDER_REGISTRY_MAY=everything",
                 "LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1",
                 "FAKETIME=%+d"
                         .formatted(

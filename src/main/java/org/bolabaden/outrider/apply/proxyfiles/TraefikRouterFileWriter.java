@@ -33,6 +33,9 @@ final class TraefikRouterFileWriter {
         Path file = kind.beside(output);
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         if (Files.isReadable(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+            if (Files.exists(output) && isReadByAll(output) != isReadByAll(file)) {
+                shareLike(output, file);
+            }
             return;
         }
         List<String> errors = DynamicConfigurationCheck.errorsOfOwn(file, text);
@@ -44,6 +47,10 @@ final class TraefikRouterFileWriter {
             shareLike(output, pending.path());
             pending.commit();
         }
+    }
+
+    private static boolean isReadByAll(Path file) throws IOException {
+        return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
 
     private static void shareLike(Path output, Path file) throws IOException {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +60,7 @@ public final class OutputUpdater implements AutoCloseable {
     private final OutputCommitter committer;
     private final ProxyReloadCoordinator reloadCoordinator;
     private final RenderCache cache;
-    private final WorldReadableSecretsReporter secretsReporter;
+    private final OutputPermissions permissions;
     private final SocketlessHaproxyReloadPolicy reloadPolicy;
 
     /** How an update treats outputs that a user has edited. */
@@ -130,7 +129,7 @@ public final class OutputUpdater implements AutoCloseable {
         this.store = store;
         this.clock = clock;
         this.reporter = new OutputStatusReporter(events, metrics);
-        this.secretsReporter = new WorldReadableSecretsReporter(events);
+        this.permissions = new OutputPermissions(events);
         this.runner = runner;
         this.validator = new OutputValidator(checks);
         this.causeSources = checks.values().stream()
@@ -140,7 +139,7 @@ public final class OutputUpdater implements AutoCloseable {
         this.merger = new UserConfigSectionsMerger(store, validator);
         this.dryRun = new RenderDryRun(renderer, store, merger, validator, command);
         this.validations = new ParallelValidateCommandRunner(command, onLateResult);
-        this.writer = new OutputWriter(store, reporter, clock);
+        this.writer = new OutputWriter(store, reporter, permissions, clock);
         this.committer =
                 new OutputCommitter(validator, validations, writer, store, reporter, retries, clock, runner::stopped);
         this.reloadCoordinator = new ProxyReloadCoordinator(
@@ -162,7 +161,7 @@ public final class OutputUpdater implements AutoCloseable {
     private List<OutputStatus> round(List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
         List<WrittenOutput> present = new ArrayList<>();
         List<WrittenOutput> committed = new ArrayList<>();
-        Map<Template, TemplateModel> used = new HashMap<>();
+
         validations.retain(templates);
         cache.retain(templates);
         reloadPolicy.begin(templates);
@@ -172,7 +171,7 @@ public final class OutputUpdater implements AutoCloseable {
             for (Template template : batch) {
                 current = List.of(template);
                 if (!validations.pending(template)) {
-                    decide(template, used.computeIfAbsent(template, models), mode, byReload)
+                    decide(template, models.apply(template), mode, byReload)
                             .ifPresent(decision -> take(decision, present, due));
                 }
             }
@@ -186,14 +185,15 @@ public final class OutputUpdater implements AutoCloseable {
                 .map(WrittenOutput::template)
                 .toList();
         reloadCoordinator.reload(present, templates);
-        present.forEach(
-                written -> secretsReporter.check(written.text(), used.computeIfAbsent(written.template(), models)));
+        present.forEach(written -> permissions.close(written.template().output()));
         for (Template template : templates) {
             current = List.of(template);
             restore(template);
         }
         current = List.of();
-        retries.retain(templates.stream().map(Template::output).collect(Collectors.toSet()));
+        Set<Path> outputs = templates.stream().map(Template::output).collect(Collectors.toSet());
+        retries.retain(outputs);
+        permissions.retain(outputs);
         return reporter.statuses(templates);
     }
 
@@ -248,6 +248,7 @@ public final class OutputUpdater implements AutoCloseable {
             OutputState state = merger.withUsersEdit(template, known, file);
             TemplateModel whole = merger.complete(template, model, file, mode == Mode.FORCE);
             OutputText text = cache.of(template, whole, state, file);
+            permissions.expect(output, model, text::text);
             OutputText outputText = byReload ? text.withoutSocket() : text;
             FileOverwriteDecision decision = FileOverwriteDecision.of(
                     outputText, state, file, mode == Mode.FORCE, disk -> validator.lost(outputText, disk));
@@ -377,7 +378,11 @@ public final class OutputUpdater implements AutoCloseable {
      * Thread-safe.
      */
     List<Cause> causes(Instant now) {
-        return Stream.concat(causeSources.stream().flatMap(source -> source.causes(now).stream()), reporter.notes())
+        return Stream.of(
+                        causeSources.stream().flatMap(source -> source.causes(now).stream()),
+                        reporter.notes(),
+                        permissions.notes(now))
+                .flatMap(causes -> causes)
                 .toList();
     }
 }

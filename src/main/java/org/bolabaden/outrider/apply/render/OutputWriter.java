@@ -20,16 +20,18 @@ import org.bolabaden.outrider.support.observe.Event;
 /**
  * Replaces output files, and undoes a replacement. Content that Outrider did not write is saved in the history first.
  */
-record OutputWriter(OutputStateStore store, OutputStatusReporter reporter, InstantSource clock) {
+record OutputWriter(
+        OutputStateStore store, OutputStatusReporter reporter, OutputPermissions permissions, InstantSource clock) {
     AtomicFile.Pending prepare(OutputText next) throws IOException {
         return prepare(next.template(), FileContent.of(next.text()));
     }
 
-    private static AtomicFile.Pending prepare(Template template, FileContent content) throws IOException {
+    private AtomicFile.Pending prepare(Template template, FileContent content) throws IOException {
         if (ProxyKind.of(template) == ProxyKind.TRAEFIK) {
             StagingDirectory.makeBeside(template.output());
         }
-        return AtomicFile.prepare(template.output(), content.bytes());
+        return AtomicFile.prepareLimited(
+                template.output(), content.bytes(), mode -> permissions.limit(template.output(), mode));
     }
 
     /** Replaces the output. If that fails, the old file is untouched. */
@@ -145,7 +147,7 @@ record OutputWriter(OutputStateStore store, OutputStatusReporter reporter, Insta
         return good.flatMap(kept -> store.copy(output, state, kept.content()));
     }
 
-    private static void replace(Template template, FileContent content) throws IOException {
+    private void replace(Template template, FileContent content) throws IOException {
         try (AtomicFile.Pending pending = prepare(template, content)) {
             pending.commit();
         }

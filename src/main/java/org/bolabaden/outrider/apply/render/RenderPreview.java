@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.Diffs;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
 /**
  * The text that an output would get if it were written now.
@@ -24,9 +25,9 @@ public record RenderPreview(
         errors = List.copyOf(errors);
     }
 
-    /** Returns a warning if all users can read the file, and it has secrets now or is about to. */
-    public Optional<String> exposure(TemplateModel model) {
-        return ExposedSecretsDetector.exposure(template.output(), model, () -> current.orElse("") + text.orElse(""));
+    /** Returns the note that the file is closed to other users for its secrets, or is about to be. */
+    public Optional<ClosedByDefault> closing(TemplateModel model) {
+        return OutputPermissions.closing(template.output(), model, () -> current.orElse("") + text.orElse(""));
     }
 
     /**

@@ -39,8 +39,8 @@ final class InsecureAccessAudit {
             Set<Path> read = new TreeSet<>(directory.watched());
             read.removeIf(Files::notExists);
             read.add(where);
-            lines.addAll(InsecureAccessWarnings.of(
-                    settings, registry, directory.distribution().orElse(DistributionSettings.NONE)));
+            lines.addAll(
+                    InsecureAccessWarnings.of(settings, directory.distribution().orElse(DistributionSettings.NONE)));
             lines.addAll(InsecureAccessWarnings.ofFiles(settings, registry, read, path -> writers(path, trusted)));
         }
         lines.addAll(InsecureAccessWarnings.ofSockets(

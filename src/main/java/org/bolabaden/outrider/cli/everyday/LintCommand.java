@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.cli.everyday;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -167,7 +167,6 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         OneBackendRule.changes(registry).stream(),
                         LikelyRedisPoolDetector.failoverHints(registry).stream())
                 .forEach(line -> terminal().remark("note: " + line));
-        closedByDefault(where, settings, registry).forEach(line -> terminal().remark("note: " + line));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
@@ -206,8 +205,10 @@ public final class LintCommand extends JsonOutputBaseCommand {
                                 .stream())
                 .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
                 .toList());
-        previews.forEach(preview ->
-                warn(preview.exposure(models.apply(preview.template())).stream().toList()));
+        Stream<ClosedByDefault> closed = Stream.concat(
+                SafeDefaults.closedIn(settings, registry).stream(),
+                previews.stream().flatMap(preview -> preview.closing(models.apply(preview.template())).stream()));
+        closedByDefault(where, settings, closed).forEach(line -> terminal().remark("note: " + line));
         return previews.stream()
                 .flatMap(preview -> preview.errors().stream()
                         .map(error -> located(preview.template().output(), error)))
@@ -256,9 +257,9 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Only the running sidecar knows what is closed of the containers, and it runs only this node's own files. */
-    private Collection<String> closedByDefault(Path where, NodeSettings settings, Registry registry) {
+    private Collection<String> closedByDefault(Path where, NodeSettings settings, Stream<ClosedByDefault> byFiles) {
         Map<String, String> bySubject = new LinkedHashMap<>();
-        SafeDefaults.closedIn(settings, registry).forEach(closed -> bySubject.put(closed.subject(), closed.line()));
+        byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
         if (where.equals(configOption())) {
             sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
                     .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));

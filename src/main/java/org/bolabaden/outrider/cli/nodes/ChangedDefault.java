@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.cli.nodes;
 
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
@@ -27,7 +27,12 @@ enum ChangedDefault implements LowerCaseEnum {
      *
      * @param containers the running ones
      */
-    record Node(String name, NodeSettings settings, Registry registry, List<SharedName> names, List<Container> containers) {}
+    record Node(
+            String name,
+            NodeSettings settings,
+            Registry registry,
+            List<SharedName> names,
+            List<Container> containers) {}
 
     /**
      * A service that the upgrade would change.

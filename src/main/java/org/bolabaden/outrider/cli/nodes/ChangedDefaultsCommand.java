@@ -67,7 +67,11 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
                 return new ChangedDefault.Node(self.value(), settings, registry, List.of(), List.of());
             }
             return new ChangedDefault.Node(
-                    self.value(), settings, registry, SharedName.of(saved(settings), self), new DockerApi(docker).containers());
+                    self.value(),
+                    settings,
+                    registry,
+                    SharedName.of(saved(settings), self),
+                    new DockerApi(docker).containers());
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

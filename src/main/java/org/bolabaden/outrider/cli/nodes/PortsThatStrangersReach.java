@@ -27,9 +27,9 @@ final class PortsThatStrangersReach {
                 .stream()
                 .toList();
         return PrivatePortRule.closed(
-                        node.settings(), Stream.concat(PrivatePortRule.privatePorts(node.registry()), labelled), own)
-                .map(closed -> new Finding(
-                        "On " + node.name() + " with the new version, " + closed.change(), closed.fix()))
+                node.settings(), Stream.concat(PrivatePortRule.privatePorts(node.registry()), labelled), own)
+                .map(closed ->
+                        new Finding("On " + node.name() + " with the new version, " + closed.change(), closed.fix()))
                 .stream();
     }
 }

@@ -287,6 +287,18 @@ public record NodeReport(
         return NodeReportBuilder.of(this, copy -> copy.drains = other);
     }
 
+    /** Returns what counts of a report that any program may have sent: nothing that drains, or claims a name. */
+    NodeReport unproven() {
+        return NodeReportBuilder.of(this, copy -> {
+            copy.drains = LocalDrains.NONE;
+            copy.routes = Optional.empty();
+            copy.containers = List.of();
+            copy.ages = HostOwnershipTimestampReport.NONE;
+            copy.gone = GoneReport.NONE;
+            copy.holders = Optional.empty();
+        });
+    }
+
     /** Returns a copy under the name that this node's registry gives the peer. */
     NodeReport of(NodeName known) {
         return NodeReportBuilder.of(this, copy -> copy.node = known);

@@ -2,7 +2,9 @@ package org.bolabaden.outrider.fleet.peers;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -24,13 +26,14 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Step;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.support.internals.VertxLoops;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to one peer, one after the other, and interprets its responses. The {@link PeerAuthHandshake} decides
  * how each request is authenticated, and only responses that are proven to be the peer's count. If no token is
- * configured, all responses count.
+ * configured, a report counts in full only over TLS or the loopback.
  */
 final class PeerPoller implements AutoCloseable {
     private static final int OK = 200;
@@ -223,11 +226,21 @@ final class PeerPoller implements AutoCloseable {
      */
     private boolean isRemoval(PeerClient.Response response) {
         boolean proven = settings.tokenFile().isEmpty()
-                || AuthenticationInfoHeader.read(response.headers().get(AuthenticationInfoHeader.HEADER))
+                ? isProvenByConnection(response)
+                : AuthenticationInfoHeader.read(response.headers().get(AuthenticationInfoHeader.HEADER))
                         .isPresent();
         return proven
                 && response.status() == FORBIDDEN
                 && response.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
+    }
+
+    private boolean isProvenByConnection(PeerClient.Response response) {
+        return "https".equalsIgnoreCase(url.getScheme())
+                || Optional.ofNullable(response.connection().remoteAddress())
+                        .map(SocketAddress::hostAddress)
+                        .flatMap(HostName::literal)
+                        .filter(InetAddress::isLoopbackAddress)
+                        .isPresent();
     }
 
     private static String remedy(PeerClient.Response response) {
@@ -244,7 +257,9 @@ final class PeerPoller implements AutoCloseable {
 
     private Outcome acceptReport(PeerClient.Response response, boolean byToken) {
         try {
-            NodeReport received = NodeReportJson.read(response.body().getBytes());
+            NodeReport sent = NodeReportJson.read(response.body().getBytes());
+            NodeReport received =
+                    settings.tokenFile().isPresent() || isProvenByConnection(response) ? sent : sent.unproven();
             if (!received.node().couldBe(target.about())) {
                 return fail("it is the sidecar of " + received.node() + ", expected that of " + peer
                         + "; check that node's address in services.yaml or peers.list");

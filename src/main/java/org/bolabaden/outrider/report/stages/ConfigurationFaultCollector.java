@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.warnings.ApiListenAddressWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.IgnoredServicesFileWarning;
+import org.bolabaden.outrider.config.registry.load.warnings.MissingTokenRules;
 import org.bolabaden.outrider.config.registry.load.warnings.PortConflictWarning;
 import org.bolabaden.outrider.config.registry.load.warnings.SafeDefaults;
 import org.bolabaden.outrider.config.registry.running.SuspiciousRegistryChange;
@@ -22,6 +23,8 @@ import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Collects what is wrong with this node's files and with external services, each with its next step. */
@@ -112,8 +115,16 @@ final class ConfigurationFaultCollector {
         found.causes.addAll(FirewalledPorts.causes(
                 stages.registry().directory(), stages.services().services().values(), now));
         SafeDefaults.closedIn(stages.settings(), stages.services())
-                .forEach(closed -> found.causes.add(closed.note(now)));
+                .forEach(closed ->
+                        found.add(closed, stages.settings().discovery().isPresent()));
         return found.causes;
+    }
+
+    /** Nobody who has set up discovery means the nodes to ignore each other's containers. */
+    private void add(ClosedByDefault closed, boolean discovery) {
+        Cause note = closed.note(now);
+        boolean fault = discovery && closed.subject().equals(MissingTokenRules.PEERS);
+        causes.add(fault ? note.as(Condition.TROUBLE, List.of()) : note);
     }
 
     private void add(CauseKind kind, Optional<String> why, String title, String remedy) {

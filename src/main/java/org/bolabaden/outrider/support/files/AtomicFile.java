@@ -72,6 +72,16 @@ public final class AtomicFile {
     }
 
     /**
+     * Works like {@link #prepare(Path, byte[])}, with a mode that is changed before others can open the file.
+     *
+     * @throws IOException as {@link #replace}
+     */
+    public static Pending prepareLimited(Path file, byte[] content, UnaryOperator<Set<PosixFilePermission>> limit)
+            throws IOException {
+        return prepare(file, content, old -> limit.apply(old.orElse(READABLE)));
+    }
+
+    /**
      * Works like {@link #prepare(Path, byte[])} for a secret: only the owner can read it, from the first byte on.
      *
      * @throws IOException as {@link #replace}

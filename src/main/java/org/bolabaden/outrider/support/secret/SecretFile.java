@@ -97,13 +97,18 @@ public final class SecretFile {
         }
     }
 
+    /** Returns whether every user of this machine may enter the directory of a file, which need not exist. */
+    public static boolean isInOpenDirectory(Path file) {
+        try {
+            Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
+            return FileOwnership.above(real).stream().allMatch(FileOwnership::isPassedByOthers);
+        } catch (IOException justRemoved) {
+            return true;
+        }
+    }
+
     /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
     public static boolean isExposed(Path file) {
-        try {
-            return FileOwnership.of(file).filter(FileOwnership::isReadByOthers).isPresent()
-                    && FileOwnership.above(file.toRealPath()).stream().allMatch(FileOwnership::isPassedByOthers);
-        } catch (IOException notThere) {
-            return false;
-        }
+        return FileOwnership.of(file).filter(FileOwnership::isReadByOthers).isPresent() && isInOpenDirectory(file);
     }
 }

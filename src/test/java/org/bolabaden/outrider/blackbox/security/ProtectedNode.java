@@ -27,9 +27,6 @@ final class ProtectedNode implements AutoCloseable {
     /** What each of its secrets begins with. */
     static final String MARK = "sEcReT-of-the-node-";
 
-    /** What a node says to a registry that may do nothing there but say where traffic goes. */
-    private static final String LOCKS = "registry_may: nothing\n";
-
     private static final String PEER = "peer";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -57,6 +54,7 @@ final class ProtectedNode implements AutoCloseable {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
         }
+        sidecar.write("distribution.yaml", "method: rsync\n");
         site("");
     }
 
@@ -86,7 +84,6 @@ final class ProtectedNode implements AutoCloseable {
                 state_dir: state
                 health_checks: {interval: 500ms}
                 peers: {interval: 500ms, list: [{node: %s, url: "http://%s:%d"}]%s}
-                %s
                 """.formatted(
                         self,
                         own.port(),
@@ -94,8 +91,7 @@ final class ProtectedNode implements AutoCloseable {
                         other,
                         there,
                         others.port(),
-                        locked ? ", token_file: peer-token" : "",
-                        locked ? LOCKS : "");
+                        locked ? ", token_file: peer-token" : "");
     }
 
     private Path nginx() throws IOException {
@@ -231,12 +227,14 @@ final class ProtectedNode implements AutoCloseable {
      */
     boolean isInItsOperatorsHands() {
         boolean drained = command("drain", SITE, "--force").startsWith("0 ");
-        boolean undrained = operator.ask(
-                        "DELETE",
-                        "http://127.0.0.1:" + port() + "/api/v1/drains/" + SITE,
-                        List.of("Authorization: Bearer " + MARK + "api-token"),
-                        "")
-                .isGood();
+        boolean undrained = !locked
+                ? command("undrain", SITE).startsWith("0 ")
+                : operator.ask(
+                                "DELETE",
+                                "http://127.0.0.1:" + port() + "/api/v1/drains/" + SITE,
+                                List.of("Authorization: Bearer " + MARK + "api-token"),
+                                "")
+                        .isGood();
         return drained && undrained && hearsItsPeer();
     }
 

@@ -54,8 +54,10 @@ final class BridgedHosts implements AutoCloseable {
                 install -d -o 99 -g 99 /run/haproxy
                 mkdir -p /etc/haproxy
                 rm -f /etc/haproxy/haproxy.cfg
+                (umask 077; echo the-token-of-these-three-hosts >/etc/bolabaden/peers_token)
                 cat >/etc/bolabaden/watcher.yaml <<'END'
                 api: {listen: "%4$s:9180"}
+                peers: {token_file: peers_token}
                 state_dir: /var/lib/bolabaden/outrider
                 discovery: {ca_file: /etc/site/certificate/site.pem, hop_bind: "172.17.0.1:9444"}
                 haproxy: {socket: /run/haproxy/admin.sock, master_socket: /run/haproxy/master.sock}

@@ -119,6 +119,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
     void startOutrider(DockerHost node) {
         node.sh("""
                 mkdir -p /etc/haproxy
+                (umask 077; echo the-token-of-these-three-hosts >/etc/bolabaden/peers_token)
                 cat >/etc/bolabaden/watcher.yaml <<'END'
                 discovery: {ca_file: /etc/traefik/root.pem, docker: "unix:///run/docker.sock"}
                 traefik: {https_entrypoint: websecure, cert_resolver: letsencrypt}
@@ -127,6 +128,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                   - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/outrider.yaml}
                   - {input: "builtin:haproxy-tcp", output: /etc/haproxy/tcp.cfg}
                 api: {listen: "%2$s:9180"}
+                peers: {token_file: peers_token}
                 state_dir: /var/lib/bolabaden/outrider
                 END
                 cat >/etc/bolabaden/services.yaml <<'END'

@@ -148,6 +148,7 @@ class FleetRecorder {
         node.write("etc/sites/shops.yaml", SITES);
         node.write("etc/distribution.yaml", "method: peers\n");
         node.outrider()
+                .set("registry_may", "{use_loopback: true}")
                 .set("traefik", "{http_entrypoint: web, https_entrypoint: websecure}")
                 .set("discovery", "{ca_file: %s/nodes-ca.pem%s}".formatted(RecordedFleet.ROOT, docker));
         if (node != fleet.node(3)) {
@@ -171,6 +172,7 @@ class FleetRecorder {
                 .withHaproxy()
                 .unset("discovery")
                 .unset("source")
+                .set("registry_may", "{use_loopback: true}")
                 .set(
                         "api",
                         "{listen: '%s:%d', agent_check: '127.0.0.1:9181'}"

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.apply.render.model;
 
-import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**

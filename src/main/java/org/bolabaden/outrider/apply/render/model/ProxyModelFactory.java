@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.net.InetAddress;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
@@ -9,6 +8,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;

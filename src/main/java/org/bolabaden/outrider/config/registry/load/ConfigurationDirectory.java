@@ -266,6 +266,21 @@ public final class ConfigurationDirectory {
                         .flatMap(file -> settings(file, nothing, errors))
                         .orElse(nothing);
         TemplateOutputPathValidator.check(written, directory, errors);
+        NodeSettings settings = decoded(written, nothing, errors);
+        return settings.registryMay().isEmpty() && isDistributed()
+                ? with("OUTRIDER_REGISTRY_MAY", "nothing").decoded(written, nothing, new ErrorCollector())
+                : settings;
+    }
+
+    /** Returns true if others than this node's operator may write services.yaml, or distribution.yaml does not tell. */
+    private boolean isDistributed() {
+        return !Files.notExists(distributionFile())
+                && distribution(new ErrorCollector())
+                        .filter(settings -> settings.method() == DistributionSettings.Method.NONE)
+                        .isEmpty();
+    }
+
+    private NodeSettings decoded(YamlNode written, YamlNode nothing, ErrorCollector errors) {
         return NodeSettingsSchema.SCHEMA
                 .decode(
                         new EnvironmentOverlay(environment).over(written, NodeSettingsSchema.SCHEMA),

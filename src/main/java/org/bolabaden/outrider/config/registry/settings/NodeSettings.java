@@ -30,7 +30,8 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * @param receivers the receivers of notifications
  * @param dns this node's public DNS records; empty if it keeps none
  * @param stateDir the directory for state that must survive a restart
- * @param registryMay what the registry may do on this node besides naming services; empty if not configured
+ * @param registryMay what the registry may do on this node besides naming services; empty if neither configured nor
+ *     distributed
  * @param discovery how the local Traefik's routes are shared with other nodes; empty if discovery is off
  * @param statusPage the public status page; empty if there is none
  * @param certificates where the fleet's certificates come from; empty if this node does not share certificates

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
  * @param useLoopback whether the registry may name this node's loopback addresses and link-local addresses
  */
 public record RegistryRights(boolean runCommands, Optional<List<Path>> readFilesIn, boolean useLoopback) {
-    /** All rights, which is the default if {@code registry_may} is not set. */
+    /** All rights, which is the default for a registry that is not distributed. */
     public static final RegistryRights EVERYTHING = new RegistryRights(true, Optional.empty(), true);
 
     /** No rights: the registry may only name services. */

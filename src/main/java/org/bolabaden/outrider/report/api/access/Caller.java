@@ -5,16 +5,15 @@ sealed interface Caller {
     /** The operator, connected over the command socket, which only the sidecar's group can open. */
     record Operator() implements Caller {}
 
-    /** A user who sends the request directly from this machine. */
+    /** Root or the sidecar's user, who sends the request directly from this machine. */
     record InPerson() implements Caller {}
 
     /**
-     * A client whose request a program on this machine, such as a reverse proxy, has forwarded. The client may be
-     * anywhere.
+     * Another user of this machine, or a client whose request a program here, such as a reverse proxy, has forwarded.
      *
-     * @param evidence the evidence of forwarding, as the end of a sentence
+     * @param evidence the evidence of that, as the end of a sentence
      */
-    record Forwarded(String evidence) implements Caller {}
+    record Stranger(String evidence) implements Caller {}
 
     /** A client on another machine. */
     record Elsewhere() implements Caller {}

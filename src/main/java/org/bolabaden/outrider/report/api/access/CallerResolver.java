@@ -4,15 +4,12 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.process.SocketOwners;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class CallerResolver {
-    private static final Path CONTAINER_USERS = Path.of("/etc/subuid");
     private static final Path SELF = Path.of("/proc/self");
     // A request counts as forwarded, with this reason, if its connection closed before its user was found. A proxy
     // disconnects when its client does.
     private static final String GONE = "the client has disconnected";
+
+    private static final String UNKNOWN_USER = "the kernel does not tell its user";
 
     private final Stages stages;
 
@@ -72,13 +70,13 @@ public class CallerResolver {
         }
         return ProxiedRequestDetector.of(request, stages.settings().api().listen())
                 .or(() -> owner(request))
-                .<Caller>map(Caller.Forwarded::new)
+                .<Caller>map(Caller.Stranger::new)
                 .orElseGet(Caller.InPerson::new);
     }
 
     /**
-     * Returns evidence of forwarding from the user that owns the connection. It is empty if that user is a person, or
-     * if the kernel does not say.
+     * Returns why the user that owns the connection may make no change. It is empty for root and the sidecar's own
+     * user, who can open the command socket anyway.
      */
     private static Optional<String> owner(HttpServerRequest request) {
         Optional<InetSocketAddress> client = endpoint(request.remoteAddress());
@@ -94,7 +92,7 @@ public class CallerResolver {
             SocketOwners owners = SocketOwners.read(client, server);
             if (owners.isEmpty()) {
                 // The kernel's table is unusable: it does not even show this sidecar's listener.
-                return Optional.empty();
+                return Optional.of(UNKNOWN_USER);
             }
             Optional<Integer> caller = owners.caller(client, server);
             if (caller.isEmpty()) {
@@ -103,11 +101,10 @@ public class CallerResolver {
             if (owners.isThisProcess(open, client, server)) {
                 return Optional.of("it is this sidecar's own health check");
             }
-            return caller.filter(CallerResolver::isService)
-                    .map(uid ->
-                            "its connection comes from the service account with uid " + Integer.toUnsignedString(uid));
+            return caller.filter(uid -> uid != 0 && uid != ownUid())
+                    .map(uid -> "its connection is that of the user with uid " + Integer.toUnsignedString(uid));
         } catch (IOException untold) {
-            return Optional.empty();
+            return Optional.of(UNKNOWN_USER);
         }
     }
 
@@ -122,14 +119,6 @@ public class CallerResolver {
         }
         return Optional.of(new InetSocketAddress(InetAddress.ofLiteral(host), address.port()))
                 .filter(place -> !place.getAddress().isAnyLocalAddress());
-    }
-
-    private static boolean isService(int uid) {
-        try (Stream<String> ranges = Files.lines(CONTAINER_USERS, StandardCharsets.ISO_8859_1)) {
-            return UnixServiceAccounts.isOne(uid, ownUid(), ranges);
-        } catch (IOException | UncheckedIOException none) {
-            return UnixServiceAccounts.isOne(uid, ownUid(), Stream.empty());
-        }
     }
 
     /** Returns this process's uid, or root's if the kernel does not say. */

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Detects from a request's headers that a proxy forwarded it. The evidence is headers that only proxies send, a
  * {@code Host} by which a client called the proxy, and HTTP/1.0, which nginx uses by default. A proxy that adds no
- * header and lets the client choose the host shows none of it; {@link UnixServiceAccounts} catches those.
+ * header and lets the client choose the host shows none of it; {@link CallerResolver} knows those by their user.
  */
 final class ProxiedRequestDetector {
     private static final Set<String> HEADERS = Set.of(

@@ -103,8 +103,11 @@ public class ReadAccess {
      * Returns whether the route has its own access check. Both the raw and the normalised path must match, so that no
      * other route can be disguised as one.
      */
-    private static boolean hasOwnAccessControl(RoutingContext context) {
+    private boolean hasOwnAccessControl(RoutingContext context) {
         HttpServerRequest request = context.request();
+        NodeSettings settings = stages.settings();
+        boolean knowsPeers = settings.peers().tokenFile().isPresent()
+                || settings.api().tls().flatMap(NodeSettings.ApiTls::clientCa).isPresent();
         boolean change = CHANGES.contains(request.method());
         return Stream.of(context.normalizedPath(), String.valueOf(request.path()))
                 .allMatch(path -> change
@@ -116,7 +119,7 @@ public class ReadAccess {
                                 || path.startsWith("/api/v1/redeploys/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
-                        : path.equals(NodeReportJson.PATH)
+                        : (knowsPeers && path.equals(NodeReportJson.PATH))
                                 || path.startsWith(EncryptedKeyExchange.PATH)
                                 || path.equals(EncryptedKeyExchange.REGISTRY));
     }

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.report.stages.Stages;
 
 /**
  * Decides who may make changes. The operator on the command socket always may. If a token is configured, any client
- * that presents it may. Without a token, only direct clients on this machine may, and of web pages only the sidecar's
- * own.
+ * that presents it may. Without a token, only root and the sidecar's user may, directly from this machine, and of web
+ * pages only the sidecar's own.
  */
 @ApplicationScoped
 public class WriteAccess {
@@ -43,8 +43,12 @@ public class WriteAccess {
                     request,
                     "the sidecar cannot read api.token_file, so it refuses every change: look at its log",
                     "a change needs a token: send 'Authorization: Bearer TOKEN' with the one in api.token_file");
-        } else {
+        } else if (stages.settings().api().hosts().isEmpty()) {
             requireInPerson(request);
+        } else {
+            // A reverse proxy that runs as root and adds no header looks like the operator.
+            throw new ForbiddenException("with api.hosts and without a token only the commands on this node may change"
+                    + " something: set api.token_file");
         }
     }
 
@@ -52,9 +56,9 @@ public class WriteAccess {
         switch (callers.of(request)) {
             case Caller.Operator() -> {}
             case Caller.InPerson() -> requireOwnPage(request);
-            case Caller.Forwarded(String evidence) ->
-                throw new ForbiddenException("a proxy forwarded this request (" + evidence
-                        + "), and without a token only this machine may change something: set api.token_file");
+            case Caller.Stranger(String evidence) ->
+                throw new ForbiddenException("without a token only root and Outrider's user may change something,"
+                        + " and not through a proxy (" + evidence + "): set api.token_file");
             case Caller.Elsewhere() ->
                 throw new ForbiddenException(
                         "without a token only this machine may change something: set api.token_file");

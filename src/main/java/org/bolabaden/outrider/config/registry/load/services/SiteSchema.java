@@ -156,7 +156,7 @@ public final class SiteSchema {
             "public",
             false,
             "Every node accepts all clients at this port, on all its addresses. Otherwise the port takes only private"
- + " clients and the nodes. A read pool stays"
+                    + " clients and the nodes. A read pool stays"
                     + " private.");
 
     public static final List<Key<?>> OF_HTTP = List.of(

@@ -29,8 +29,8 @@ final class ApiSchema {
             "The API's listen address. Use a private address, never a public one.");
     private static final Key<Path> TOKEN_FILE = FilePathSchemas.key(
             "token_file",
-            "File with the token for changes such as drains. Without it, only a user of this machine may make"
-                    + " changes, and not through a proxy.");
+            "File with the token for changes such as drains. Without it, only the commands on this node make"
+                    + " changes, and root or Outrider's user at the loopback address unless `hosts` is set.");
     private static final Key<Path> READ_TOKEN_FILE = FilePathSchemas.key(
             "read_token_file",
             "File with the token for reading the page, API and metrics. A browser asks for it as the password."

@@ -80,7 +80,7 @@ public final class NodeSettingsSchema {
             "registry_may",
             RegistryRightsSchema.SCHEMA,
             "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
-                    + " Default: everything.");
+                    + " Default: nothing if distribution.yaml has a method, else everything.");
 
     public static final FixedKeyMappingSchema<NodeSettings> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping with this node's settings",

@@ -60,8 +60,8 @@ final class PeersSchema {
             "How often each node asks the others. A drain reaches them within this time.");
     private static final Key<Path> TOKEN = FilePathSchemas.key(
             "token_file",
-            "File with a token that is the same on all nodes. Without it, every client that reaches the port is"
-                    + " trusted.");
+            "File with a token that is the same on all nodes. Without it or TLS, the nodes share no"
+                    + " containers and drains.");
     private static final Key<Path> CA = FilePathSchemas.key(
             "ca_file", "PEM file with the CAs to trust for nodes reached by https. Default: the system's.");
     private static final Key<Path> CERTIFICATE = FilePathSchemas.key(

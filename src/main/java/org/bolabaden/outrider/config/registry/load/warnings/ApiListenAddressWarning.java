@@ -39,7 +39,7 @@ public final class ApiListenAddressWarning {
                 + "\"} with this node's private address");
     }
 
-    private static boolean isLoopback(String host) {
+    static boolean isLoopback(String host) {
         return HostName.isAddress(host)
                 ? InetAddress.ofLiteral(host).isLoopbackAddress()
                 : LoopbackHostMatcher.has(host);

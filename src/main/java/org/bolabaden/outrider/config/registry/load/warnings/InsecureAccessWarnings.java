@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.config.registry.load.warnings;
 
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,8 +14,6 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.settings.HaproxySchema;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.LoopbackHostMatcher;
-import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
 
 /**
@@ -31,24 +28,10 @@ public final class InsecureAccessWarnings {
         this.settings = settings;
     }
 
-    /**
-     * Returns the warnings that follow from the configuration alone: who can reach this node's API, and what a
-     * distributed registry may do.
-     */
-    public static List<String> of(NodeSettings settings, Registry registry, DistributionSettings distribution) {
+    /** Returns the warnings that follow from the configuration alone. */
+    public static List<String> of(NodeSettings settings, DistributionSettings distribution) {
         InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
-        warnings.checkApi();
-        warnings.checkPeers(registry);
         warnings.checkForwardedHeaders();
-        if (distribution.method() != DistributionSettings.Method.NONE
-                && settings.registryMay().isEmpty()) {
-            warnings.warn(
-                    "registry_may",
-                    "is not set, so every user who can change services.yaml at its source (distribution.yaml, method: "
-                            + distribution.method().key()
-                            + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
-                            + " or only the permissions that services.yaml needs");
-        }
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
             warnings.warn(
@@ -57,50 +40,6 @@ public final class InsecureAccessWarnings {
                             + " same token on all nodes: openssl rand -hex 32");
         }
         return warnings.lines;
-    }
-
-    private void checkApi() {
-        NodeSettings.Api api = settings.api();
-        if (api.tokenFile().isPresent()) {
-            return;
-        }
-        if (!api.hosts().isEmpty()) {
-            warn(
-                    "api.token_file",
-                    "is not set, and api.hosts suggests that the API is behind a reverse proxy, where Outrider"
-                            + " needs a token to tell an operator from other clients; expected a file with a token");
-        } else if (isReachedByOthers()) {
-            warn(
-                    "api.token_file",
-                    "is not set, so every user of this machine may drain and reload at " + api.listen()
-                            + "; expected a file with a token");
-        }
-    }
-
-    private void checkPeers(Registry registry) {
-        NodeSettings.Peers peers = settings.peers();
-        boolean authenticated = peers.tokenFile().isPresent()
-                || settings.api().tls().flatMap(NodeSettings.ApiTls::clientCa).isPresent();
-        boolean alone = peers.list().isEmpty()
-                && registry.nodes().keySet().stream().allMatch(node -> registry.isSelf(node, settings.node()));
-        if (authenticated || peers.store().isPresent()) {
-            return;
-        }
-        if (settings.api().readTokenFile().isPresent()) {
-            warn(
-                    "peers.token_file",
-                    "is not set, so the report for peers (/api/v1/local) can be read without the token of"
-                            + " api.read_token_file; expected a file with a token that is the same on all nodes");
-        } else if (!alone && isReachedByOthers()) {
-            warn(
-                    "peers.token_file",
-                    "is not set, so any program that answers at another node's address can drain backends here"
-                            + (settings.discovery().isPresent()
-                                    ? ". With discovery it can also claim host names to receive their traffic,"
-                                            + " or make this node reject routes"
-                                    : "")
-                            + "; expected a file with a token that is the same on all nodes");
-        }
     }
 
     private void checkForwardedHeaders() {
@@ -112,13 +51,6 @@ public final class InsecureAccessWarnings {
                     "is not set, so any client can give applications a false address in X-Forwarded-For or X-Real-Ip,"
                             + " and bypass their IP allowlists; expected the addresses of the proxies in front of HAProxy, or []");
         }
-    }
-
-    private boolean isReachedByOthers() {
-        String host = settings.api().listen().host();
-        return HostName.isAddress(host)
-                ? !InetAddress.ofLiteral(host).isLoopbackAddress()
-                : !LoopbackHostMatcher.has(host);
     }
 
     /**

@@ -39,16 +39,22 @@ public final class MissingKeyWarnings {
 
     /** Returns why a drain that is made here reaches no other node, if the files show that. */
     public Optional<String> ofDrain() {
-        return nodes().or(() -> ApiListenAddressWarning.of(settings, registry))
-                .map(why -> "The drain holds only on this node. " + why);
+        return nodes().or(this::unheard).map(why -> "The drain holds only on this node. " + why);
     }
 
     /** Like {@link #ofDrain}, but empty if {@code nodes:} says that this node is the only one. */
     public Optional<String> refusalOfDrain() {
         return nodes().filter(_ -> !registry.nodes().containsKey(self))
                 .map(why -> why + ". If this is the only node, write 'nodes: {" + self + ": {}}'")
-                .or(() -> ApiListenAddressWarning.of(settings, registry))
+                .or(this::unheard)
                 .map(why -> "the other nodes would go on sending clients. " + why);
+    }
+
+    private Optional<String> unheard() {
+        return ApiListenAddressWarning.of(settings, registry)
+                .or(() -> MissingTokenRules.ofPeers(settings, registry)
+                        .map(closed -> MissingTokenRules.PEERS + ": " + closed.title() + " without it. "
+                                + closed.fix().replaceFirst("\\.$", "")));
     }
 
     private Optional<String> nodes() {
@@ -69,7 +75,7 @@ public final class MissingKeyWarnings {
         return Optional.of("nodes: lists no other node, so drains are not shared, and several nodes send the same"
                 + " alert. If Outrider runs on the other hosts too, write 'nodes: {" + entries + "}' in services.yaml"
                 + (unreachable
-                        ? ", and 'api: {listen: \"" + ADDRESS + ":" + PeerList.PORT + "\"}' in each watcher.yaml"
+                        ? ", and 'api: {listen: \"" + ADDRESS + ":" + PeerList.PORT + "\"}' and 'peers: {token_file: FILE}' in each watcher.yaml, with the same token in each file"
                         : ""));
     }
 

@@ -45,8 +45,8 @@ public final class PrivatePortRule {
         TcpBindAddresses bound = settings.haproxy().tcpBind();
         boolean unset = bound.equals(TcpBindAddresses.ALL);
         boolean wide = bound.addresses().stream()
-                .anyMatch(address ->
-                        !required.contains(address) && !AddressRange.areWith(address, AddressRange.PRIVATE));
+                .anyMatch(
+                        address -> !required.contains(address) && !AddressRange.areWith(address, AddressRange.PRIVATE));
         String ports = unset || wide ? String.join(", ", privatePorts.distinct().toList()) : "";
         if (ports.isEmpty()) {
             return Optional.empty();

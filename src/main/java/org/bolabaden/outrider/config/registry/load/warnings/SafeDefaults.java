@@ -15,6 +15,8 @@ public final class SafeDefaults {
         List<ClosedByDefault> closed = new ArrayList<>();
         PrivatePortRule.closed(settings, PrivatePortRule.privatePorts(registry), List.of())
                 .ifPresent(closed::add);
+        MissingTokenRules.ofPeers(settings, registry).ifPresent(closed::add);
+        MissingTokenRules.ofChanges(settings.api()).ifPresent(closed::add);
         return closed;
     }
 }

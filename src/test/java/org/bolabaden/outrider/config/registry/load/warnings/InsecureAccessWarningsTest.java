@@ -19,34 +19,14 @@ class InsecureAccessWarningsTest {
     @TempDir
     Path directory;
 
-    @Test
-    void withDiscoveryAMissingPeersTokenOpensTheClientsToo() throws ConfigurationException {
-        ConfigurationFiles files = new ConfigurationFiles(directory)
-                .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
-                .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
-        DistributionSettings none = new DistributionSettings(DistributionSettings.Method.NONE, Optional.empty());
-
-        assertThat(InsecureAccessWarnings.of(files.read().settings(), files.registry(), none))
-                .singleElement()
-                .asString()
-                .contains("peers.token_file", "can drain", "host names", "their traffic");
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
                 "# defaults                                                                       | none |",
-                "api: {listen: '127.0.0.1:1', token_file: t}                                       | git  | registry_may",
-                "registry_may: everything                                                          | git  |",
+                "# defaults | peers | peers.token_file",
                 "templates: [{input: 'builtin:haproxy-http', output: a.cfg}]                        | none | haproxy.trusted_proxies",
                 "{templates: [{input: 'builtin:haproxy-http', output: a.cfg}], haproxy: {trusted_proxies: []}} | none |",
-                "registry_may: nothing                                                             | rsync |",
-                "api: {listen: '10.8.0.1:1', token_file: t}                                        | none | peers.token_file",
-                "{api: {listen: '10.8.0.1:1', token_file: t}, peers: {token_file: p}}              | none |",
-                "{api: {listen: '10.8.0.1:1'}, peers: {token_file: p}}                             | none | api.token_file",
-                "api: {token_file: t, read_token_file: r}                                          | none | peers.token_file",
-                "api: {hosts: [status.example.org]}                                                | none | api.token_file"
             })
     void whatIsOpenIsNamedAndNothingElse(String watcher, String method, String named) throws ConfigurationException {
         ConfigurationFiles files = new ConfigurationFiles(directory)
@@ -58,7 +38,7 @@ class InsecureAccessWarningsTest {
         DistributionSettings distribution = new DistributionSettings(
                 DistributionSettings.Method.valueOf(method.toUpperCase(java.util.Locale.ROOT)), Optional.empty());
 
-        List<String> lines = InsecureAccessWarnings.of(files.read().settings(), files.registry(), distribution);
+        List<String> lines = InsecureAccessWarnings.of(files.read().settings(), distribution);
 
         if (named == null) {
             assertThat(lines).isEmpty();

@@ -71,7 +71,7 @@ class MissingKeyWarningsTest {
                 .group(1);
 
         MissingKeyWarnings after =
-                of("node: node1\n" + line.apply("api") + "\n" + line.apply("traefik"), site + line.apply("nodes"));
+                of("node: node1\n" + line.apply("api") + "\n" + line.apply("peers") + "\n" + line.apply("traefik"), site + line.apply("nodes"));
 
         assertThat(after.lines()).isEmpty();
         assertThat(after.ofDrain()).isEmpty();

@@ -13,14 +13,16 @@ import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rendered file with secrets is closed to other users, or that is reported. */
-class ExposedSecretsDetectorTest {
+/** A rendered file with secrets is closed to other users. */
+class OutputPermissionsTest {
     private static final String HASH = "$2b$04$k/yUkgrE62V9nmV96JBVb.VedExWJ6oPqMIiYJWMRlSLV2Xq219a6";
     private static final String SECRETS = "basic_auth: staff, request_headers: {X-Api-Key: mellow-otter-4711}";
 
@@ -47,41 +49,53 @@ class ExposedSecretsDetectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"traefik-http", "haproxy-http"})
-    void hashesAndHeaderValuesAreReportedOnceAndNotRepeated(String template) throws Exception {
+    void aFileWithHashesAndHeaderValuesIsForItsOwnerAlone(String template) throws Exception {
         render(template, SECRETS);
 
         node.apply();
 
-        assertThat(node.reason("secret_exposed"))
-                .contains("output: has hashes of passwords and values of request_headers", directory + " to have")
+        assertThat(mode()).isEqualTo("rw-------");
+        ClosedByDefault closed = node.preview().getFirst().closing(node.model).orElseThrow();
+        assertThat(closed.line())
+                .contains("has hashes of passwords and values of request_headers", "chgrp PROXY_GROUP " + directory)
                 .doesNotContain(HASH, "mellow");
-        assertThat(node.preview().getFirst().exposure(node.model)).contains(node.reason("secret_exposed"));
-        node.told();
+        assertThat(node.causes()).extracting(Cause::next).containsExactly(closed.fix());
+    }
+
+    @Test
+    void aDirectoryThatPassesItsGroupOnSharesTheFileWithIt() throws Exception {
+        render("traefik-http", SECRETS);
+        Files.setAttribute(directory, "unix:mode", 02755);
+
         node.apply();
-        assertThat(node.told()).doesNotContain("secret_exposed");
+
+        assertThat(mode()).isEqualTo("rw-r-----");
     }
 
     @Test
     void aClosedDirectoryIsEnoughUntilItIsOpened() throws Exception {
         render("traefik-http", SECRETS);
         chmod("rwxr-x---");
-
         node.apply();
-        assertThat(node.told()).doesNotContain("secret_exposed");
+        assertThat(mode()).isEqualTo("rw-r--r--");
+        assertThat(node.causes()).isEmpty();
 
         chmod("rwxr-xr-x");
         node.apply();
-        assertThat(node.told()).contains("secret_exposed");
+        assertThat(mode()).isEqualTo("rw-------");
     }
 
     @Test
-    void aFileWithoutTheSecretsIsNotReported() throws Exception {
+    void aFileWithoutTheSecretsIsForEverybody() throws Exception {
         render("haproxy-tcp", SECRETS);
 
         node.apply();
 
-        assertThat(directory.resolve("output")).exists();
-        assertThat(node.told()).doesNotContain("secret_exposed");
+        assertThat(mode()).isEqualTo("rw-r--r--");
+    }
+
+    private String mode() throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("output")));
     }
 
     @Test
@@ -117,11 +131,9 @@ class ExposedSecretsDetectorTest {
 
         node.apply();
 
-        assertThat(node.reason("secret_exposed"))
-                .contains("the secret for forwarding between nodes")
-                .doesNotContain(hop.key());
+        assertThat(mode()).isEqualTo("rw-------");
         node.model = plain;
-        assertThat(node.preview().getFirst().exposure(plain))
+        assertThat(node.preview().getFirst().closing(plain).map(ClosedByDefault::why))
                 .get()
                 .asString()
                 .contains("the secret for forwarding between nodes");
