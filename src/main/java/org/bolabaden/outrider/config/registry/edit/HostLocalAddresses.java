@@ -55,22 +55,31 @@ public record HostLocalAddresses(
                 .filter(setting -> accepted.stream().noneMatch(setting::isSameAs))
                 .flatMap(setting -> targets(file, setting)
                         .filter(target -> isLocal(target) && own.stream().noneMatch(listener -> listener.takes(target)))
-                        .map(target -> file + " has the host-local address " + target
-                                + (setting.key().isEmpty() ? "" : " at " + setting.key())))
+                        .map(target -> file + " has the host-local address " + target + place(file, setting)))
                 .distinct()
                 .toList();
+    }
+
+    private static String place(String file, Setting setting) {
+        if (Setting.isNamed(file)) {
+            return "; to share this file, add the line '" + SHARED_MARK + "' at its end";
+        }
+        return setting.key().isEmpty() ? "" : " at " + setting.key();
     }
 
     private static List<Setting> settings(String file, Map<String, String> texts) {
         return Setting.of(file, texts.getOrDefault(file, ""));
     }
 
-    /** The mark covers its line and the block below it. As the first line of a dynamic file, it covers the file. */
+    /** The mark covers its line and the block below it. As the first line of a dynamic file, or any line of a named one, it covers the file. */
     private static List<Setting> marked(String file, Map<String, String> texts) {
         List<String> lines = texts.getOrDefault(file, "").lines().toList();
         if (file.startsWith("traefik/dynamic/")
                 && !lines.isEmpty()
                 && lines.getFirst().startsWith(SHARED_MARK)) {
+            return settings(file, texts);
+        }
+        if (Setting.isNamed(file) && lines.stream().anyMatch(line -> line.startsWith(SHARED_MARK))) {
             return settings(file, texts);
         }
         List<Integer> marks = IntStream.range(0, lines.size())
@@ -118,6 +127,14 @@ public record HostLocalAddresses(
         if (LISTENER.matcher(setting.key()).matches()
                 || NO_TARGET.matcher(setting.key()).matches()) {
             return Stream.empty();
+        }
+        if (Setting.isNamed(file)) {
+            // Without a key, only a host with a port is surely a target. A plugin's source is no setting.
+            return file.startsWith("traefik/plugins-local/")
+                    ? Stream.empty()
+                    : WrittenAddress.in(setting.value()).stream()
+                            .filter(address ->
+                                    !address.host().isEmpty() && !address.port().isEmpty());
         }
         if (!file.equals(Setting.HAPROXY_FILE)) {
             return WrittenAddress.in(setting.value()).stream();

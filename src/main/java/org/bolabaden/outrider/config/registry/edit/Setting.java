@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
@@ -22,21 +23,30 @@ record Setting(int line, String key, String value) {
             "(global|defaults|frontend|backend|listen|peers|resolvers|mailers|ring|log-forward|userlist|cache)( .*)?");
 
     /**
-     * Reads the file with that path below the configuration directory. A file that it names, such as a secret, has no
-     * settings.
+     * Reads the file with that path below the configuration directory. Of a named file, each line is a value without a
+     * key.
      */
     static List<Setting> of(String file, String text) {
         if (file.equals(HAPROXY_FILE)) {
             return ofHaproxy(text);
         }
-        if (!file.matches("watcher\\.yaml|traefik/traefik\\.yml|traefik/dynamic/.*\\.(ya?ml|toml)")) {
-            return List.of();
+        if (isNamed(file)) {
+            List<String> lines = withoutComments(text);
+            return IntStream.range(0, lines.size())
+                    .mapToObj(number -> new Setting(number, "", lines.get(number)))
+                    .toList();
         }
         try {
             return file.endsWith(".toml") || text.contains("{{") ? ofLines(text) : ofYaml(text);
         } catch (YamlEngineException invalid) {
             return ofLines(text);
         }
+    }
+
+    /** Returns true for a file that the settings only name, such as a secret or a template. */
+    static boolean isNamed(String file) {
+        return !file.equals(HAPROXY_FILE)
+                && !file.matches("watcher\\.yaml|traefik/traefik\\.yml|traefik/dynamic/.*\\.(ya?ml|toml)");
     }
 
     boolean isSameAs(Setting other) {

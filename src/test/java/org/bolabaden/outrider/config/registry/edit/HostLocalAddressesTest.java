@@ -48,6 +48,17 @@ class HostLocalAddressesTest {
                         FILE + " has the host-local address " + shown + " at http.services.a.loadBalancer.servers.url");
     }
 
+    @Test
+    void aNamedFileWithAHostLocalAddressIsSharedOnlyWithTheMark() {
+        assertThat(found("secrets/phone", "", "http://localhost:8090/s3cret"))
+                .singleElement()
+                .asString()
+                .contains("localhost:8090", "# same on every node")
+                .doesNotContain("s3cret");
+        assertThat(found("secrets/phone", "", "http://localhost:8090/s3cret;# same on every node"))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -97,7 +108,7 @@ class HostLocalAddressesTest {
             watcher.yaml           | notify: [{mail: {to: root@localhost}}];haproxy: {socket: /run/haproxy/admin.sock}
             haproxy/base.cfg       | listen a; bind 127.0.0.1:81; http-request deny unless { src 127.0.0.1 }
             haproxy/base.cfg       | backend a # same on every node; server a 127.0.0.1:8080
-            secrets/key            | http://127.0.0.1
+            secrets/key            | 127.0.0.1 :81 localhost
             """)
     void listenersAllowlistsAndMarkedSettingsAreShared(String file, String text) {
         assertThat(found(file, "", text)).isEmpty();

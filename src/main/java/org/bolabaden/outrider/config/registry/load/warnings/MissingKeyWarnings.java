@@ -75,7 +75,8 @@ public final class MissingKeyWarnings {
         return Optional.of("nodes: lists no other node, so drains are not shared, and several nodes send the same"
                 + " alert. If Outrider runs on the other hosts too, write 'nodes: {" + entries + "}' in services.yaml"
                 + (unreachable
-                        ? ", and 'api: {listen: \"" + ADDRESS + ":" + PeerList.PORT + "\"}' and 'peers: {token_file: FILE}' in each watcher.yaml, with the same token in each file"
+                        ? ", and 'api: {listen: \"" + ADDRESS + ":" + PeerList.PORT
+                                + "\"}' and 'peers: {token_file: FILE}' in each watcher.yaml, with the same token in each file"
                         : ""));
     }
 

@@ -70,8 +70,9 @@ class MissingKeyWarningsTest {
                 .orElseThrow()
                 .group(1);
 
-        MissingKeyWarnings after =
-                of("node: node1\n" + line.apply("api") + "\n" + line.apply("peers") + "\n" + line.apply("traefik"), site + line.apply("nodes"));
+        MissingKeyWarnings after = of(
+                "node: node1\n" + line.apply("api") + "\n" + line.apply("peers") + "\n" + line.apply("traefik"),
+                site + line.apply("nodes"));
 
         assertThat(after.lines()).isEmpty();
         assertThat(after.ofDrain()).isEmpty();
