@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -164,7 +167,6 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         OneBackendRule.changes(registry).stream(),
                         LikelyRedisPoolDetector.failoverHints(registry).stream())
                 .forEach(line -> terminal().remark("note: " + line));
-        closedByDefault(where, settings, registry).forEach(line -> terminal().remark("note: " + line));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
@@ -174,7 +176,6 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .orElse(List.of()));
         warn(InsecureAccessAudit.lines(where, directory, settings, registry));
         warn(PasswordlessSentinelCheck.lines(registry));
-        warn(PublicTcpPortCheck.lines(settings, registry));
         warn(SecretFileLintCheck.lines(settings, registry));
         warn(directory.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
@@ -204,8 +205,10 @@ public final class LintCommand extends JsonOutputBaseCommand {
                                 .stream())
                 .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
                 .toList());
-        previews.forEach(preview ->
-                warn(preview.exposure(models.apply(preview.template())).stream().toList()));
+        Stream<ClosedByDefault> closed = Stream.concat(
+                SafeDefaults.closedIn(settings, registry).stream(),
+                previews.stream().flatMap(preview -> preview.closing(models.apply(preview.template())).stream()));
+        closedByDefault(where, settings, closed).forEach(line -> terminal().remark("note: " + line));
         return previews.stream()
                 .flatMap(preview -> preview.errors().stream()
                         .map(error -> located(preview.template().output(), error)))
@@ -247,34 +250,38 @@ public final class LintCommand extends JsonOutputBaseCommand {
 
     private static List<String> socketCauses(NodeSettings settings, String socket) {
         return sidecarCauses(settings, CauseKind.SOCKET)
+                .map(LintCommand::line)
                 // The file that is checked may name another socket than the sidecar has started with.
                 .filter(line -> line.contains(socket.replaceFirst("^unix@", "") + " "))
                 .toList();
     }
 
     /** Only the running sidecar knows what is closed of the containers, and it runs only this node's own files. */
-    private Stream<String> closedByDefault(Path where, NodeSettings settings, Registry registry) {
-        return Stream.concat(
-                        SafeDefaults.closedIn(settings, registry).stream().map(ClosedByDefault::line),
-                        where.equals(configOption())
-                                ? sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
-                                : Stream.empty())
-                .distinct();
+    private Collection<String> closedByDefault(Path where, NodeSettings settings, Stream<ClosedByDefault> byFiles) {
+        Map<String, String> bySubject = new LinkedHashMap<>();
+        byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
+        if (where.equals(configOption())) {
+            sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
+                    .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
+        }
+        return bySubject.values();
     }
 
-    private static Stream<String> sidecarCauses(NodeSettings settings, CauseKind kind) {
+    private static Stream<JsonNode> sidecarCauses(NodeSettings settings, CauseKind kind) {
         try {
             return new SidecarClient(settings)
                     .get("/api/v1/overview")
                     .path("causes")
                     .valueStream()
-                    .filter(cause -> cause.path("kind").asText().equals(kind.word()))
-                    .map(cause -> cause.path("title").asText() + ": "
-                            + cause.path("why").asText() + ". "
-                            + cause.path("next").asText());
+                    .filter(cause -> cause.path("kind").asText().equals(kind.word()));
         } catch (IOException notRunning) {
             return Stream.empty();
         }
+    }
+
+    private static String line(JsonNode cause) {
+        return cause.path("title").asText() + ": " + cause.path("why").asText() + ". "
+                + cause.path("next").asText();
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
@@ -7,6 +8,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -30,6 +32,9 @@ final class ProxyModelFactory {
                 haproxy.certificate().map(Object::toString).or(() -> ofFleet).orElse(""),
                 haproxy.tcpBind().beforePort(),
                 publicPorts(plan),
+                plan.hopConfig().peers().stream()
+                        .filter(address -> !AddressRange.areWith(InetAddress.ofLiteral(address), AddressRange.PRIVATE))
+                        .toList(),
                 haproxy.log().map(ProxyModelFactory::logTarget).orElse(""),
                 Ipv6Model.NONE,
                 PreservedConfigModel.NOTHING,

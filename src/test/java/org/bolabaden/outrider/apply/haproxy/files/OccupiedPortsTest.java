@@ -113,6 +113,7 @@ class OccupiedPortsTest {
                 "",
                 List.of("127.0.0.1"),
                 List.of(),
+                List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
                 PreservedConfigModel.NOTHING,

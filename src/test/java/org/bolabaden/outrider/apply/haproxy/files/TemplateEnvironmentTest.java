@@ -105,6 +105,7 @@ class TemplateEnvironmentTest {
                 "",
                 List.of("*"),
                 List.of(),
+                List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
                 PreservedConfigModel.NOTHING,

@@ -41,6 +41,7 @@ class RendererTest {
                     "",
                     List.of("*"),
                     List.of(),
+                    List.of(),
                     "",
                     new Ipv6Model(false, Set.of()),
                     PreservedConfigModel.NOTHING,

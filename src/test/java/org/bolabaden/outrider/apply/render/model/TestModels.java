@@ -42,6 +42,7 @@ public final class TestModels {
                         "",
                         List.of("*"),
                         List.of(),
+                        List.of(),
                         "",
                         new Ipv6Model(false, Set.of()),
                         PreservedConfigModel.NOTHING,
