@@ -132,6 +132,21 @@ class ReadTokenIT {
     }
 
     @Test
+    void healthDoesNotQuoteARefusedRegistry() throws IOException {
+        String good = Files.readString(directory.resolve("services.yaml"));
+        try {
+            sidecar.services("version: 1\ntcp: {payroll: {port: payroll}}\n");
+
+            await().atMost(Sidecar.TIMEOUT)
+                    .until(() -> ask("GET /health/ready").matches("(?s).*\"last_good\": ?true.*"));
+            assertThat(ask("GET /api/v1/status", bearer(READS))).contains("payroll");
+            assertThat(ask("GET /health")).doesNotContain("payroll");
+        } finally {
+            sidecar.services(good);
+        }
+    }
+
+    @Test
     void bothTokensReadAsBearerAndAsPassword() throws IOException {
         for (String header : List.of(bearer(READS), bearer(CHANGES), login(READS), login(CHANGES))) {
             for (String path : List.of("/", "/metrics", "/api/v1/status", "/openapi")) {

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.report.api;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
+import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -50,7 +51,7 @@ class SidecarHealthChecks {
                 .status(loaded() && !stages.peers().membership().isRemoved())
                 .withData("version", stages.services().version())
                 .withData("last_good", stages.registry().error().isPresent())
-                .withData("error", stages.registry().error().orElse(""))
+                .withData("error", unlessLocked(stages.registry().error()))
                 .build();
     }
 
@@ -74,12 +75,7 @@ class SidecarHealthChecks {
         return () -> HealthCheckResponse.named("network")
                 .up()
                 .withData("isolated", stages.health().isolation().isPresent())
-                .withData(
-                        "reason",
-                        stages.health()
-                                .isolation()
-                                .map(SuspectedPartition::reason)
-                                .orElse(""))
+                .withData("reason", unlessLocked(stages.health().isolation().map(SuspectedPartition::reason)))
                 .build();
     }
 
@@ -98,6 +94,12 @@ class SidecarHealthChecks {
     @Startup
     HealthCheck started() {
         return () -> HealthCheckResponse.named("started").status(loaded()).build();
+    }
+
+    /** These checks need no token, so where reading needs one, they leave out texts that name services and nodes. */
+    private String unlessLocked(Optional<String> text) {
+        return text.filter(_ -> stages.settings().api().readTokenFile().isEmpty())
+                .orElse("");
     }
 
     private boolean loaded() {
