@@ -26,6 +26,7 @@
 #   --dry-run           only say what would be done
 #   --check             only check the host
 #   --downgrade         go on if the node has a newer version than these scripts
+#   --clients-ready     go on if other programs use a port that gets a token or a password
 #   --no-input          ask nothing: what is not known is an error
 #   --no-start          make and check everything, start nothing
 #   --root DIR          make it all below DIR and start nothing: to look at it, or for an image of a host
@@ -57,6 +58,7 @@ while [ $# -gt 0 ]; do
             ;;
         --beside) take_option --profiles beside ;;
         --downgrade) DOWNGRADE=yes ;;
+        --clients-ready) CLIENTS_READY=yes ;;
         --no-input) INPUT=no ;;
         --no-start) START=no ;;
         --root)
@@ -187,6 +189,7 @@ where_to_look() {
         if registry_travels; then echo "    more hosts  sudo outrider node add root@HOST"; fi
         echo "    services    $etc/services.yaml: what you add there is live a moment later; sudo outrider lint checks it"
         echo "    status      sudo outrider status, or http://$(before_port "${SETTINGS[NODE_ADDRESS]}"):9180/"
+        if watcher_has secrets/status_token; then echo "    its login   any user name, and as the password: sudo cat $etc/secrets/status_token"; fi
     fi
     if has_profile observability; then
         echo "    Grafana     http://127.0.0.1:3000/ on this host, as admin; sudo cat $etc/secrets/grafana_password"

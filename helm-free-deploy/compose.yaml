@@ -4,8 +4,9 @@
 #   edge           traefik (HTTP and TLS), haproxy (TCP), outrider
 #   discovery      docker-filter, by which traefik and outrider see the containers; bootstrap.sh adds it for DISCOVERY=yes
 #   redis          one redis and one sentinel of a set of three or more nodes
-#   observability  prometheus, loki, alloy, grafana; on one node or two
-#   logs           alloy alone, which sends this node's logs to LOKI_URL; on the other nodes
+#   observability  prometheus, loki, alloy with its filter, grafana; on one node or two
+#   loki-gate      loki-gate, by which the other nodes send Loki their logs; bootstrap.sh adds it if LOKI_URL names this node
+#   logs           alloy with its filter, which sends this node's logs to LOKI_URL; on the other nodes
 #
 # Configuration is below BOLABADEN_ETC and data below BOLABADEN_STATE; bootstrap.sh creates both. Mount directories, not single files: the
 # mount of a file keeps showing the old content after the file is replaced by a rename.
@@ -120,7 +121,7 @@ services:
     user: "0:65532"
     # A Docker that restarts with live-restore makes a new socket, while this mount keeps the deleted one. The filter then ends, and Docker
     # starts it with a new mount. A mount of the socket's directory would show the filter all of the host's /run.
-    command:
+    command: &filter-command
       - sh
       - -c
       - |
@@ -132,7 +133,7 @@ services:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/docker-filter", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, bind: {create_host_path: false}}
       - {type: bind, source: /var/run/docker.sock, target: /var/run/docker.sock, read_only: true}
-    healthcheck:
+    healthcheck: &filter-health
       test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/2375 && printf 'GET /_ping HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 200 ' <&3"]
       interval: 10s
       timeout: 3s
@@ -212,18 +213,51 @@ services:
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/loki", target: /loki, bind: {create_host_path: false}}
     # Loki runs its own health check, because the image has no other program.
     healthcheck:
-      test: ["CMD", "/usr/bin/loki", "-health", "-health.url=http://${LOKI_HOST:-127.0.0.1}:3100/ready"]
+      test: ["CMD", "/usr/bin/loki", "-health", "-health.url=http://127.0.0.1:3100/ready"]
       interval: 15s
       timeout: 3s
       retries: 5
       start_period: 60s
+
+  loki-gate:
+    <<: *service
+    profiles: [loki-gate]
+    image: docker.io/library/haproxy:3.2.30
+    network_mode: host
+    read_only: true
+    user: "99:99"
+    command: ["haproxy", "-W", "-db", "-f", "/etc/haproxy/haproxy.cfg"]
+    # The Loki of an earlier release holds this port until it is replaced.
+    depends_on: [loki]
+    volumes:
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/loki", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
+    healthcheck:
+      test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/${NODE_ADDRESS:?is in node.env}/3100 && printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 401 ' <&3"]
+      interval: 10s
+      timeout: 3s
+      retries: 3
+      start_period: 5s
+
+  alloy-filter:
+    <<: *service
+    profiles: [observability, logs]
+    image: docker.io/library/haproxy:3.2.30
+    network_mode: none
+    read_only: true
+    user: "0:0"
+    command: *filter-command
+    volumes:
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/alloy", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
+      - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/alloy", target: /alloy, bind: {create_host_path: false}}
+      - {type: bind, source: /var/run/docker.sock, target: /var/run/docker.sock, read_only: true}
+    healthcheck: *filter-health
 
   alloy:
     <<: *service
     profiles: [observability, logs]
     image: docker.io/grafana/alloy:v1.19.2
     network_mode: host
-    # Alloy needs Docker's socket to name the container of each log line. That socket gives control of the host: see docs/security.md.
+    # Alloy reads Docker by the socket of alloy-filter in /alloy, which is root's.
     user: "0:0"
     # The image's /var/lib/alloy is 473:473 with mode 770, which root cannot enter without capabilities. So the data are at /alloy.
     command: ["run", "--disable-reporting", "--server.http.listen-addr=127.0.0.1:12345", "--storage.path=/alloy", "/etc/alloy/outrider.alloy"]
@@ -233,7 +267,6 @@ services:
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/alloy", target: /etc/alloy, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/alloy", target: /alloy, bind: {create_host_path: false}}
-      - {type: bind, source: /var/run/docker.sock, target: /var/run/docker.sock, read_only: true}
     healthcheck:
       test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/12345 && printf 'GET /-/ready HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 200 ' <&3"]
       interval: 15s

@@ -99,7 +99,7 @@ fi
 docker version &>/dev/null || die "Docker's daemon does not answer, so the containers cannot be removed: sudo systemctl start docker"
 look
 # The owner's services from compose.override.yaml are in the same Compose project, and stay.
-SEEN=$(awk '$2 ~ /^(traefik|haproxy|outrider|outrider-haproxy|outrider-docker-filter|docker-filter|redis|sentinel|prometheus|loki|alloy|grafana)$/' <<<"$SEEN")
+SEEN=$(awk '$2 ~ /^(traefik|haproxy|outrider|outrider-haproxy|outrider-docker-filter|docker-filter|redis|sentinel|prometheus|loki|loki-gate|alloy|alloy-filter|grafana)$/' <<<"$SEEN")
 say_plan
 if [ $DRY = yes ]; then exit; fi
 agree

@@ -10,6 +10,7 @@
 #   --dry-run           only say what would be done
 #   --for DURATION      the drain ends by itself after this time (30m), should this script not come to its end
 #   --anyway            do not ask if a node cannot be drained and the upgrade stops a container that serves, such as the only Redis
+#   --clients-ready     go on if other programs use a port that gets a token or a password, such as your own Prometheus
 #   --downgrade         go on if a node has a newer version than these scripts
 #   --image NAME        the published image of the new version, for a node that does not build its own
 #   --executable FILE   the new version's native executable from another machine, so that nothing is compiled here
@@ -21,13 +22,13 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files secrets containers defaults redis upgrade fleet/{members,ssh,payload,upgrade}; do
+for part in messages settings files secrets node containers defaults redis upgrade fleet/{members,ssh,payload,upgrade}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
 export BOLABADEN_ETC=${BOLABADEN_ETC:-$(installed_etc)}
 ENV_FILE=$BOLABADEN_ETC/node.env
-DRY=no DURATION=30m ANYWAY=no FLEET=no ONLY_IMAGES=no
+DRY=no DURATION=30m ANYWAY=no FLEET=no ONLY_IMAGES=no ONLY_TOKENS=no
 # These scripts check before the drain, so bootstrap.sh need not.
 export UPGRADE_CHECKS_DEFAULTS=yes
 
@@ -50,6 +51,9 @@ while [ $# -gt 0 ]; do
         --dry-run) DRY=yes ;;
         # The step of --fleet that gets a node's images while no node has changed.
         --only-images) ONLY_IMAGES=yes ;;
+        # The step of --fleet that prepares a node's Prometheus and Alloy.
+        --only-tokens) ONLY_TOKENS=yes ;;
+        --clients-ready) CLIENTS_READY=yes ;;
         --anyway) ANYWAY=yes ;;
         --downgrade) DOWNGRADE=yes OF_BOOTSTRAP+=("$1") ;;
         --image | --build)
@@ -87,6 +91,8 @@ if [ $FLEET = yes ]; then
     begin_work
     lock_fleet
     upgrade_fleet "${OPTIONS[@]}"
+elif [ $ONLY_TOKENS = yes ]; then
+    give_observers_tokens
 else
     trap 'exit 130' INT TERM
     upgrade_this_node "${OF_BOOTSTRAP[@]}"

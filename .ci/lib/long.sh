@@ -124,7 +124,7 @@ long_classes() { # CLASS
     if [ "$1" = LongOrdinaryLife ]; then
         .ci/packages docker-registry fossil prometheus-pushgateway radicale webhook python3-httpbin:/usr/lib/python3/dist-packages/httpbin/core.py || return
     fi
-    if [ "$1" = LongShippedLog ]; then .ci/log-shipper || return; fi
+    if [[ $1 == LongShippedLog || $1 == LongLokiGate ]]; then .ci/log-shipper || return; fi
     ./mvnw failsafe:integration-test failsafe:verify "${story_options[@]}" -Dit.test="$1" \
         -Doutrider.{pages,releases,mistakes}=all -Doutrider.verdicts.faults=15 -Doutrider.verdicts.minutes=60
 }

@@ -7,6 +7,7 @@ import os
 import subprocess
 import tempfile
 from collections.abc import Iterable, Iterator
+from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -68,10 +69,15 @@ class Host:
         # OpenSSL's own defaults, as in HAProxy's image. A machine whose openssl.cnf puts P-384 first makes each handshake three times as dear.
         self._start("haproxy", ["haproxy", "-W", "-db", "-S", f"{self._sockets}/m", "-f", path], {"OPENSSL_CONF": os.devnull})
 
+    def _login(self) -> dict[str, str]:
+        """The header with which an installed node's status is read."""
+        token = Path(self._directory, "etc/bolabaden/secrets/status_token")
+        return {"Authorization": f"Bearer {token.read_text().strip()}"} if token.exists() else {}
+
     def _get(self, port: int, path: str) -> Any:
         with contextlib.closing(http.client.HTTPConnection(self.address, port, timeout=10)) as connection:
             try:
-                connection.request("GET", path)
+                connection.request("GET", path, headers=self._login())
                 return json.load(connection.getresponse())
             except (ConnectionRefusedError, TimeoutError):
                 return {}

@@ -159,7 +159,7 @@ class UsualNode(Host):
 
     def scrape(self) -> str:
         with self._lan.entered(PROMETHEUS), contextlib.closing(http.client.HTTPConnection(self.address, 9180, timeout=60)) as connection:
-            connection.request("GET", "/metrics", headers={"Accept-Encoding": "gzip"})
+            connection.request("GET", "/metrics", headers={"Accept-Encoding": "gzip"} | self._login())
             answer = connection.getresponse()
             body = answer.read()
         return (gzip.decompress(body) if answer.getheader("Content-Encoding") == "gzip" else body).decode()

@@ -34,14 +34,15 @@ remove_compose_draft() { rm -f "$COMPOSE_ENV" "$COMPOSE_ENV.yaml"; }
 
 # Prints the .env file for docker compose. The .env in the node's copy of the scripts is a link to that file.
 compose_env() { # FILE OF compose_hosts
-    local key file files=compose.yaml:$1
+    local key file files=compose.yaml:$1 profiles=${SETTINGS[PROFILES]// /,}
     while IFS= read -r file; do files+=:$file; done < <(stray_overrides)
     if [ -e "$(own_override)" ]; then files+=:$(own_override); fi
     echo "# For docker compose, made by bootstrap.sh of node.env: change that one, and run bootstrap.sh."
-    echo "COMPOSE_PROFILES=${SETTINGS[PROFILES]// /,}$(if discovers && has_profile edge; then echo ,discovery; fi)"
+    if discovers && has_profile edge; then profiles+=,discovery; fi
+    if shares_loki; then profiles+=,loki-gate; fi
+    echo "COMPOSE_PROFILES=$profiles"
     echo "COMPOSE_FILE=$files"
     for key in NODE NODE_ADDRESS LOKI_URL BOLABADEN_ETC BOLABADEN_STATE; do echo "$key=${SETTINGS[$key]}"; done
-    echo "LOKI_HOST=$(loki_host)"
 }
 
 compose() { (cd "$HERE" && docker compose --env-file "$COMPOSE_ENV" "$@"); }
@@ -165,11 +166,13 @@ plan_reloads() {
         if [ "${PLANNED[$service]}" != leave ]; then continue; fi
         case $service in
             traefik) if is_merged_anew traefik.yml || touched "$etc/traefik/traefik.yml" || touched "$etc/secrets/cf_api_token"; then PLANNED[traefik]=restart; fi ;;
-            outrider) if touched "$etc/secrets/redis_password"; then PLANNED[outrider]=restart; fi ;;
+            outrider) if touched "$etc/secrets/redis_password" || touched "$etc/secrets/status_token"; then PLANNED[outrider]=restart; fi ;;
             haproxy) if is_merged_anew base.cfg || touched "$etc/haproxy/base.cfg"; then PLANNED[haproxy]=reload; fi ;;
             prometheus) if touched "$etc/prometheus/"; then PLANNED[prometheus]=reload; fi ;;
             grafana) if touched "$etc/grafana/provisioning/datasources/"; then PLANNED[grafana]=restart; fi ;;
-            loki | alloy | docker-filter) if touched "$etc/$service/"; then PLANNED[$service]=restart; fi ;;
+            loki) if touched "$etc/loki/loki.yaml"; then PLANNED[loki]=restart; fi ;;
+            loki-gate | alloy-filter) if touched "$etc/${service%-*}/haproxy.cfg"; then PLANNED[$service]=restart; fi ;;
+            alloy | docker-filter) if touched "$etc/$service/"; then PLANNED[$service]=restart; fi ;;
         esac
     done
 }

@@ -2,6 +2,9 @@
 # Stops an upgrade whose new defaults would change what a running service does, until the owner has said what the service shall do. The new
 # executable decides that. Sourced by bootstrap.sh and upgrade.sh.
 
+# shellcheck source=/dev/null
+. "${BASH_SOURCE[0]%/*}/clients.sh"
+
 # Runs on any node. Prints the changed defaults that its Outrider has already. A release from before the first one lacks the command.
 present_defaults() {
     local container=bolabaden-outrider-1
@@ -38,13 +41,17 @@ note_affected() { # NODE COMMAND...
 
 # Each node lists the services of services.yaml, so equal lines are printed once.
 refuse_affected() {
-    local change fix
+    local change fix remedy='add one line for each service above, and run this again'
+    if [ -n "${CLIENTS//$'\n'/}" ]; then
+        show_tokens
+        AFFECTED+=$CLIENTS remedy='do what each entry above says, and run this again with --clients-ready'
+    fi
     if [ -z "${AFFECTED//$'\n'/}" ]; then return; fi
     say "the new version's defaults would change these services:" >&2
     while IFS=$'\t' read -r change fix; do
         printf '  - %s\n    %s\n' "$change" "$fix" >&2
     done < <(awk 'NF && !seen[$0]++' <<<"$AFFECTED")
-    die "nothing was changed: add one line for each service above, and run this again"
+    die "nothing was changed: $remedy"
 }
 
 replaces_outrider() {
@@ -63,6 +70,9 @@ say_unchecked() { # NODE
 note_affected_here() {
     local present
     look
+    if running_here outrider && { replaces_outrider || ! has_same_copy; }; then
+        note_clients clients_without_login "${SETTINGS[NODE]}" "${SETTINGS[NODE_ADDRESS]}" "${SETTINGS[NODES]}"
+    fi
     if ! replaces_outrider; then return; fi
     if ! has_new_image; then say_unchecked "${SETTINGS[NODE]}" && return; fi
     know_new_defaults

@@ -32,8 +32,6 @@ untrusted_ipv4() {
 
 guard_file() { echo "${SETTINGS[BOLABADEN_ETC]:-/etc/bolabaden}/address-guard.nft"; }
 
-default_guard() { if is_new_node || [ -e "${ROOT:-}$(guard_file)" ]; then echo yes; else echo no; fi; }
-
 # Prints the nodes' addresses of that family, separated by commas.
 guarded_addresses() { # ip|ip6
     tr ' ' '\n' <<<"${SETTINGS[NODES]} ${ALSO_TRUSTED:-}" | sed 's/.*=//' | sort -u |
@@ -187,7 +185,7 @@ guard_gaps() { # all|lost
     if [ "$(node_count)" -lt 2 ]; then return; fi
     if [ ! -e "$(guard_file)" ]; then
         if [ "$1" = all ] && { is_beside || grep -qs '^[^#]*trustedIPs' "$(etc_so_far)/traefik/traefik.yml"; }; then
-            echo "$risk, because this node has no firewall rules against that. Run this on one node: sudo $BUNDLE/guard-addresses.sh"
+            echo "$risk, because this node's firewall rules are turned off. Run: sudo $BUNDLE/bootstrap.sh --set ADDRESS_GUARD=yes"
         fi
     elif [ $EUID -eq 0 ] && ! command -v nft >/dev/null; then
         echo "$risk, because this host lacks the program nft. Install the package nftables, and run: sudo $BUNDLE/bootstrap.sh"

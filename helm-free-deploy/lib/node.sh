@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # The node's directories and files. Sourced by bootstrap.sh.
 
+# shellcheck source=/dev/null
+. "${BASH_SOURCE[0]%/*}/observers.sh"
+
 make_directories() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} name
     make_top_directories
@@ -41,7 +44,7 @@ fill() { # TEMPLATE: its @KEY@s replaced
     text=$(<"$HERE/$1")
     for key in "${KEYS[@]}"; do text=${text//"@$key@"/"${SETTINGS[$key]}"}; done
     text=${text//@BUNDLE@/"$BUNDLE"}
-    for key in BIND_ADDRESS TCP_BIND REDIS_PASSWORD LOKI_ADDRESS USE_LOOPBACK MIN_REPLICAS; do
+    for key in BIND_ADDRESS TCP_BIND REDIS_PASSWORD USE_LOOPBACK MIN_REPLICAS; do
         if [[ $text == *"@$key@"* ]]; then text=${text//"@$key@"/"$("${key,,}")"}; fi
     done
     printf '%s\n' "$text"
@@ -71,22 +74,37 @@ new_watcher() {
     fi
 }
 
-# watcher.yaml is the owner's once it is there. It only gains the lines that node.env asks for.
-make_watcher() {
-    local file=${SETTINGS[BOLABADEN_ETC]}/watcher.yaml missing
-    missing=$(missing_watcher_lines)
-    if [ -z "$missing" ]; then
-        new_watcher | put_once 0644 0:0 "$file"
-    else
-        printf '%s\n' "$(if is_new_node; then new_watcher; else cat "$ROOT$file"; fi)" "$missing" | put 0644 0:0 "$file"
-    fi
+# Filters a watcher.yaml, whose `api` may be indented or in braces. Without `api`, Outrider listens on the loopback, and needs no token.
+with_read_token() {
+    awk -v line='read_token_file: /etc/bolabaden/secrets/status_token' '
+        below && !/^[ \t\r]*(#|$)/ {
+            below = 0
+            if (match($0, /^ *[{]/)) sub(/[{]/, "{" line ", ")
+            else print (match($0, /^ +/) ? substr($0, 1, RLENGTH) : "  ") line
+        }
+        match($0, /(^\047?api\047?|"api") *: *[{]/) { $0 = substr($0, 1, RSTART + RLENGTH - 1) line ", " substr($0, RSTART + RLENGTH) }
+        /^["\047]?api["\047]? *:[ \t\r]*(#.*)?$/ { below = 1 }
+        { print }'
 }
 
-targets() {
-    local node
-    for node in ${SETTINGS[NODES]}; do
-        printf -- '- {targets: ["%s:9180"], labels: {instance: %s}}\n' "$(before_port "${node#*=}")" "${node%%=*}"
-    done
+# A line that the owner has commented out counts too: that is how the status stays open.
+lacks_read_token() { ! is_new_node && ! grep -qs read_token_file "$(etc_so_far)/watcher.yaml"; }
+
+# watcher.yaml is the owner's once it is there. It only gains the token for reading, and the lines that node.env asks for.
+make_watcher() {
+    local file=${SETTINGS[BOLABADEN_ETC]}/watcher.yaml missing text
+    missing=$(missing_watcher_lines)
+    if is_new_node; then
+        text=$(new_watcher)
+    elif lacks_read_token; then
+        text=$(with_read_token <"$ROOT$file")
+    elif [ -n "$missing" ]; then
+        text=$(<"$ROOT$file")
+    else
+        rights 0644 0:0 "$ROOT$file"
+        return
+    fi
+    printf '%s\n' "$text" ${missing:+"$missing"} | put 0644 0:0 "$file"
 }
 
 # Prints a key and a self-signed certificate, which Traefik serves for names that have no other certificate.
@@ -106,7 +124,7 @@ make_filter_files() {
 }
 
 make_files() {
-    local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} file
+    local etc=${SETTINGS[BOLABADEN_ETC]}
     make_node_env
     compose_hosts | put 0644 0:0 "$etc/compose.hosts.yaml"
     if [ -n "${CA_FILE:-}" ]; then put 0644 0:0 "$etc/ca.pem" <"$CA_FILE"; fi
@@ -123,15 +141,6 @@ make_files() {
     fill traefik/dynamic/certificates.yaml.in | for_orderer | for_entry_points |
         put_merged traefik/dynamic/certificates.yaml.in "$etc/traefik/dynamic/certificates.yaml"
     put_merged haproxy/base.cfg "$etc/haproxy/base.cfg" <"$HERE/haproxy/base.cfg"
-    for file in scrape-file-sd.yml outrider.rules.yml; do
-        put 0644 0:0 "$etc/prometheus/$file" <"$HERE/prometheus/$file"
-    done
-    targets | put 0644 0:0 "$etc/prometheus/outrider-targets.yml"
-    fill loki/loki.yaml.in | put 0644 0:0 "$etc/loki/loki.yaml"
-    put 0644 0:0 "$etc/alloy/outrider.alloy" <"$HERE/alloy/outrider.alloy"
-    for file in dashboards/outrider.yaml datasources/outrider.yaml; do
-        sed "s|//127.0.0.1:3100|//$(loki_host):3100|" "$HERE/grafana/provisioning/$file" | put 0644 0:0 "$etc/grafana/provisioning/$file"
-    done
-    for file in "$HERE"/grafana/*.json; do put 0644 0:0 "$etc/grafana/dashboards/${file##*/}" <"$file"; done
+    make_observer_files
     if has_profile redis; then make_redis_files; fi
 }

@@ -8,7 +8,8 @@ files_of_user() { find -H "$1" -mindepth 1 ! -type d \( -uid "$2" -o -type s \) 
 
 # Prints the paths in ETC, relative to it, that hold the fleet's secrets or keys.
 made_secrets() {
-    printf 'secrets/%s\n' peers_token redis_password cf_api_token api_token
+    printf 'secrets/%s\n' peers_token redis_password cf_api_token api_token status_token
+    printf '%s\n' prometheus/status_token alloy/logs_token
     printf '%s\n' traefik/dynamic/bolabaden{,-api}.yaml haproxy/conf.d/outrider.cfg
     find -H traefik/dynamic "${OUTRIDERS_FILES[@]}" ! -type d 2>/dev/null || true
     { files_of_user traefik/dynamic 65532 && files_of_user haproxy/conf.d 65532; } | grep -E '/\.?(outrider|bolabaden)' || true
@@ -19,7 +20,7 @@ made_settings() {
     local file
     printf '%s\n' node.env .env compose.hosts.yaml watcher.yaml closed-ports ca.pem ssh-targets .brought secrets/grafana_password registry/services.yaml \
         traefik/{traefik.yml,default.pem,dynamic/certificates.yaml} haproxy/base.cfg docker-filter/haproxy.cfg loki/loki.yaml \
-        prometheus/{scrape-file-sd,outrider.rules,outrider-targets}.yml alloy/outrider.alloy \
+        prometheus/{scrape-file-sd,outrider.rules,outrider-targets}.yml alloy/outrider.alloy {loki,alloy}/haproxy.cfg \
         grafana/provisioning/{dashboards,datasources}/outrider.yaml
     for file in "$HERE"/grafana/*.json; do echo "grafana/dashboards/${file##*/}"; done
     for file in services.yaml services.d; do

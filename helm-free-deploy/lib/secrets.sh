@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The node's secrets. Each is a file that is created once. Sourced by bootstrap.sh and node.sh.
+# The node's secrets. Each is a file that is created once, or that follows from another one. Sourced by bootstrap.sh and node.sh.
 
 # Prints a secret, or nothing if its file cannot be read, as in a dry run on a fresh host.
 secret() { # NAME
@@ -41,6 +41,24 @@ shared_secret() { # GIVEN
     fi
 }
 
+# Prints the fleet's token for that purpose. It follows from peers_token, so all nodes have the same one without passing it on, also after
+# a restore. A node without peers_token has tokens of its own. Prints nothing if the secrets cannot be read.
+fleet_token() { # PURPOSE
+    local source
+    source=$(secret peers_token | tr -d '[:space:]')
+    source=${source:-$(secret api_token)}
+    if [ -n "$source" ]; then printf 'outrider %s token of %s' "$1" "$source" | sha256sum | cut -c 1-48; fi
+}
+
+# A token that is not known, as in a dry run, leaves an existing file alone.
+put_token() { # MODE OWNER PATH TOKEN
+    if [ -n "$4" ]; then put "${@:1:3}" <<<"$4"; else put_once "${@:1:3}" </dev/null; fi
+}
+
+make_status_token() { put_token 0640 0:65532 "${SETTINGS[BOLABADEN_ETC]}/secrets/status_token" "$(fleet_token status)"; }
+
+make_logs_token() { put_token 0600 0:0 "${SETTINGS[BOLABADEN_ETC]}/alloy/logs_token" "$(fleet_token logs)"; }
+
 make_secrets() {
     local secrets=${SETTINGS[BOLABADEN_ETC]}/secrets name
     directory 0751 0:0 "$secrets"
@@ -61,6 +79,7 @@ make_secrets() {
     if [ -n "${PEERS_TOKEN:-}" ] || makes_shared_secrets || [ -e "$ROOT$secrets/peers_token" ]; then
         shared_secret "${PEERS_TOKEN:-}" | put_unless_filled 0640 0:65532 "$secrets/peers_token"
     fi
+    make_status_token
     if has_profile edge && ! outrider_orders && [ -z "${CF_DNS_API_TOKEN:-}" ] && ! writing && ! has_dns_token; then
         warn "no token of Cloudflare for the DNS of ${SETTINGS[DOMAIN]}, so Traefik gets no certificate: sudo CF_DNS_API_TOKEN=your-token $HERE/bootstrap.sh"
     fi

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Whether the fleet's Sentinels ask for Redis' password. Those of a new fleet do. Those of an older one cannot log in to a Sentinel that
-# asks, and would lose its vote, so a node that joins does as the others do. Sourced by redis.sh.
+# asks, and would lose its vote, so a node that joins does as the others do, until all are upgraded. Sourced by redis.sh.
 
 # Sends the commands, each of which must have an answer of one line, and prints the last answer. It needs no container.
 sentinel_answer() { # ADDRESS COMMAND...
@@ -47,7 +47,7 @@ first_sentinel_password() { # FILE
     if [ "$others" = silent ] && ! makes_shared_secrets; then
         # A Sentinel that logs in, and asks for no login, fits into both kinds of fleet.
         key='sentinel sentinel-pass'
-        warn "no other Sentinel answers at a private address, so this one gets no password yet. Once all run: sudo $BUNDLE/protect-sentinels.sh"
+        warn "no other Sentinel answers at a private address, so this one gets no password yet. Once all run: sudo $BUNDLE/bootstrap.sh"
     fi
     echo "$key \"$(redis_password)\""
 }
@@ -65,4 +65,37 @@ follow_protected_sentinels() {
     if [ "$(sentinel_state "$own")" != open ] || [ "$(state_of_other_sentinels)" != protected ]; then return; fi
     say "the Sentinel asks for Redis' password now, as those of the other nodes do"
     give_sentinel_login "$own" && demand_sentinel_login "$own"
+}
+
+# Has all Sentinels ask for the password, if each of them answers and none has a password of the owner's. It restarts nothing. All can log
+# in before the first one asks, so that they can elect a primary at every moment.
+protect_sentinels() {
+    local node change states=''
+    for node in ${SETTINGS[NODES]}; do states+=" $(sentinel_state "${node#*=}")"; done
+    if [[ $states != *open* || $states == *other* ]]; then return; fi
+    if [[ $states == *silent* ]]; then
+        warn "the Sentinels get no password yet, because one of them does not answer. Once all run: sudo $BUNDLE/bootstrap.sh"
+        return
+    fi
+    say "all Sentinels ask for Redis' password now"
+    for change in give_sentinel_login demand_sentinel_login; do
+        for node in ${SETTINGS[NODES]}; do "$change" "${node#*=}" || return; done
+    done
+}
+
+# Succeeds if no other node's Outrider is older than these scripts. One that this node has not heard counts as older.
+is_fleet_upgraded() {
+    local node version own
+    read -r own _ <<<"$(version_of "$HERE")"
+    for node in ${SETTINGS[NODES]}; do
+        if [ "${node%%=*}" = "${SETTINGS[NODE]}" ]; then continue; fi
+        version=$(outrider_here node state "${node%%=*}" 2>/dev/null </dev/null | sed -n 's/^VERSION=//p') || return
+        if [ -z "$version" ] || ! is_at_least "$own" "$version"; then return 1; fi
+    done
+}
+
+protect_upgraded_fleet() {
+    if [ "$(sentinel_state "${SETTINGS[NODE_ADDRESS]}")" = open ] || [ "$(state_of_other_sentinels)" = open ] && is_fleet_upgraded; then
+        protect_sentinels
+    fi
 }

@@ -32,7 +32,7 @@ default_of() { # KEY
         TRAEFIK_READ_TIMEOUT) echo 10m ;;
         DOCKER_ADDRESS) default_docker_address ;;
         ENTRY_POINTS) echo web,websecure ;;
-        ADDRESS_GUARD) default_guard ;;
+        ADDRESS_GUARD) echo yes ;;
         BOLABADEN_ETC) echo /etc/bolabaden ;;
         BOLABADEN_STATE) echo /var/lib/bolabaden ;;
     esac
@@ -161,12 +161,10 @@ before_port() { # ADDRESS
     if [[ $1 == *:* ]]; then echo "[$1]"; else echo "$1"; fi
 }
 
-# Loki has no login, so it listens on the loopback unless LOKI_URL names this node's address.
-loki_address() { if logs_go_to "${SETTINGS[NODE_ADDRESS]}"; then echo "${SETTINGS[NODE_ADDRESS]}"; else echo 127.0.0.1; fi; }
+# Succeeds if the other nodes send their lines to this node's Loki, which then needs its gate.
+shares_loki() { has_profile observability && logs_go_to "${SETTINGS[NODE_ADDRESS]}" && [ "${SETTINGS[NODE_ADDRESS]}" != 127.0.0.1 ]; }
 
 logs_go_to() { [[ ${SETTINGS[LOKI_URL]} == "http://$(before_port "$1"):3100/"* ]]; } # ADDRESS
-
-loki_host() { before_port "$(loki_address)"; }
 
 first_address() {
     local first=${SETTINGS[NODES]%% *}

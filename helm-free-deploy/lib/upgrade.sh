@@ -38,7 +38,7 @@ interrupted_containers() {
     local service traefik=${SETTINGS[BOLABADEN_ETC]}/traefik/traefik.yml
     for service in $(planned replace); do
         case $service in
-            traefik | haproxy | outrider | docker-filter | sentinel | prometheus | loki | alloy | grafana) ;;
+            traefik | haproxy | outrider | docker-filter | sentinel | prometheus | loki | loki-gate | alloy | alloy-filter | grafana) ;;
             *) if running_here "$service"; then echo "$service"; fi ;;
         esac
     done

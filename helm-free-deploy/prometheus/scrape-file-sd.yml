@@ -9,5 +9,7 @@ rule_files: [outrider.rules.yml]
 
 scrape_configs:
   - job_name: outrider
+    # For the installer's nodes: a copy of /etc/bolabaden/secrets/status_token beside this file.
+    #authorization: {credentials_file: status_token}
     file_sd_configs:
       - files: [outrider-targets.yml]

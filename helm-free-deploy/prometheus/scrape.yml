@@ -14,6 +14,8 @@ scrape_configs:
   # The rules and the dashboards expect this job name. Set `instance` to the node's name, so that it matches the label `node` of
   # the events in Loki.
   - job_name: outrider
+    # For the installer's nodes: a copy of /etc/bolabaden/secrets/status_token beside this file.
+    #authorization: {credentials_file: status_token}
     static_configs:
       - {targets: ["10.8.0.1:9180"], labels: {instance: node1.bolabaden.org}}
       - {targets: ["10.8.0.2:9180"], labels: {instance: node2.bolabaden.org}}

@@ -55,6 +55,8 @@ scrape_configs:
             - template: {source: code, template: '{{ if .class }}{{ .class }}xx{{ end }}'}
             - timestamp: {source: time, format: RFC3339Nano, action_on_failure: skip}
             - labels: {code: code, level: level}
+      - replace: {expression: '"RequestPath":"[^?"]*[?](.*?)","[A-Z]', replace: hidden}
+      - replace: {expression: ' "[A-Z]+ [^ ?]*[?]([^ ]*)', replace: hidden}
       - labelallow: [job, node, event, level, code]
 
   - job_name: files

@@ -6,7 +6,7 @@ LOCAL_MARK='# this node only'
 # These are each node's own, or reach the other nodes in another way.
 NEVER_SHARED='^(node\.env|\.env|compose\..*|services\.(yaml|d/.*)|(registry|beside|haproxy/conf\.d)/.*|traefik/default\.pem'
 NEVER_SHARED+='|traefik/dynamic/(\.?outrider(-(api|hop|passed|acme|orders|certificates))?|\.?bolabaden(-api)?)\.yaml.*'
-NEVER_SHARED+='|secrets/(api_token|peers_token|redis_password|grafana_password))$|(^|/)\.\.?(/|$)'
+NEVER_SHARED+='|secrets/(api_token|status_token|peers_token|redis_password|grafana_password))$|(^|/)\.\.?(/|$)'
 
 is_dynamic() { [[ $1 == traefik/dynamic/*.@(yaml|yml|toml) ]]; } # FILE
 

@@ -44,7 +44,7 @@ inherit() {
     take_primary
 }
 
-# Sends a new shipper to where this node's logs go. A Loki on this node's loopback moves to the private address for that, by way of GIVEN.
+# Sends a new shipper to where this node's logs go. This node's Loki gets a gate at the private address for that, by way of GIVEN.
 settle_logs() {
     if [[ ${NEW[PROFILES]} != *logs* || ${HOST[PROFILES]:-} == *logs* ]]; then return; fi
     if logs_go_to 127.0.0.1 && has_profile observability && ! is_public_address "${SETTINGS[NODE_ADDRESS]}"; then
@@ -93,7 +93,7 @@ say_how_to_add() { # IMAGES HOW IT STARTS
     if ! has_same_processor; then step "its processor is ${HOST[processor]}: there, $(how_to_get_image)"; fi
     step "write it into services.yaml, and bring it that file and the fleet's secrets"
     if [ "$HAS_EDITS" = yes ]; then step "bring it your edits of this node's settings, as 'outrider apply' does"; fi
-    if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no authentication, take its logs at $(loki_host):3100"; fi
+    if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki take its logs, with the fleet's token, at $(before_port "${SETTINGS[NODE_ADDRESS]}"):3100"; fi
     step "$2"
     step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
     say_traefik_restarts "${NEW[NODE_ADDRESS]}" "$(address_of "${NEW[NODE]}" | grep -vxF "${NEW[NODE_ADDRESS]}")" "${NEW[NODE]}"

@@ -9,6 +9,7 @@ upgrade_there() { # TARGET [OPTION]
         options+=(--build "${SETTINGS[OUTRIDER_BUILD]}")
     fi
     if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
+    if [ "${CLIENTS_READY:-no}" = yes ]; then options+=(--clients-ready); fi
     if [ "$DOWNGRADE" = yes ]; then options+=(--downgrade); fi
     on "$1" bash "$INCOMING/helm-free-deploy/upgrade.sh" "${options[@]}" </dev/null
 }
@@ -89,6 +90,7 @@ note_affected_there() { # NAME=ADDRESS
     target=$(target_of "$1")
     meet_host "$target"
     if [ -z "${HOST[build]}" ]; then return; fi
+    note_clients call_on "$target" clients_without_login "$name" "${1#*=}" "$MEMBERS"
     present=$(call_on "$target" present_defaults </dev/null)
     if ! lacks_defaults "$present"; then return; fi
     if [ "$DRY" = no ]; then
@@ -115,6 +117,31 @@ check_fleet_defaults() { # OPTION OF upgrade.sh...
     refuse_affected
 }
 
+# Runs on any node. `outrider node add` of an earlier release wrote its fleet's lack of the firewall rules into the new node's node.env.
+forget_guard_setting() { sed -i --follow-symlinks '/^ADDRESS_GUARD="no"$/d' "$(installed_etc)/node.env"; }
+
+# Gives the nodes what they need before the first one is upgraded. Their present release is not affected by it.
+prepare_fleet() {
+    local member target older=no others=()
+    if [ ! -e "$(guard_file)" ] && [ "${SETTINGS[ADDRESS_GUARD]}" = yes ]; then older=yes; fi
+    for member in $(members_but "$NODE"); do
+        if ! is_reached "$member"; then continue; fi
+        target=$(target_of "$member")
+        others+=("$target")
+        meet_host "$target"
+        if [ "${HOST[guard]:-}" = older ]; then older=yes; fi
+        if [[ ${HOST[PROFILES]:-} =~ observability|logs && -z ${HOST[observers]:-} ]]; then
+            bring_version "$target" ''
+            on "$target" bash "$INCOMING/helm-free-deploy/upgrade.sh" --only-tokens </dev/null 2>&1 | said_by "${member%%=*}" ||
+                step_failed "${member%%=*} does not take the tokens for Prometheus and Alloy, and no node is upgraded"
+            remove_incoming "$target"
+        fi
+    done
+    if [ $older = no ]; then return; fi
+    for target in "${others[@]}"; do call_on "$target" forget_guard_setting </dev/null; done
+    forget_guard_setting
+}
+
 upgrade_fleet() { # OPTION OF upgrade.sh...
     local member well=no
     MEMBERS=${SETTINGS[NODES],,} NODE=${NODE,,}
@@ -122,7 +149,10 @@ upgrade_fleet() { # OPTION OF upgrade.sh...
     survey_fleet
     if is_well; then well=yes; fi
     check_fleet_defaults "$@"
-    bash "$HERE/upgrade.sh" "$@" 8>&- 9<&-
+    # A client that connects from now on must not leave a fleet of two versions.
+    CLIENTS_READY=yes
+    if [ "$DRY" = no ]; then prepare_fleet; fi
+    bash "$HERE/upgrade.sh" "$@" --clients-ready 8>&- 9<&-
     if [ "$DRY" = yes ]; then return; fi
     await_recovery "$NODE" $well
     for member in $(members_but "$NODE"); do
@@ -132,5 +162,6 @@ upgrade_fleet() { # OPTION OF upgrade.sh...
         is_reached "$member" || fail "${member%%=*} is not upgraded" "see that 'sudo ssh root@${member#*=} true' works, then: sudo outrider upgrade"
     done
     [ "$FAILED" -eq 0 ] || exit 1
+    if has_profile redis; then must "the Sentinels do not all take Redis' password" protect_sentinels; fi
     say "all nodes have $(spell_version "$(version_of "$HERE")"): $(words "$(members_but | sed 's/=.*//')")"
 }

@@ -167,8 +167,10 @@ def compose(words):
         os.execv(real[0], real + words)
     elif words[0] == "up":
         compose_up(real, words)
-    elif words[:3] == ["exec", "-T", "prometheus"]:
-        pass  # No program runs there that could reload.
+    elif words[0] == "restart":
+        docker("restart", [f"bolabaden-{words[1]}-1"])
+        if words[1] == "outrider":
+            await_outrider()
     elif words[0] == "exec":
         docker("exec", [f"bolabaden-{words[2]}-1"] + words[3:])
     elif words[0] != "pull":
@@ -183,7 +185,10 @@ def docker(verb, words):
     elif verb == "exec":
         while words[0].startswith("-"):
             del words[0]
-        os.execvp("nsenter", inside(find(words[0], "containers"), words[1:]))
+        container = find(words[0], "containers")
+        # No program runs in Prometheus' container that could reload.
+        if container["Command"] != "prometheus":
+            os.execvp("nsenter", inside(container, words[1:]))
     elif verb == "ps":
         filters = [one.split("=", 2)[1:] + [None] for one in take(words, "--filter")]
         for one in stored("containers"):

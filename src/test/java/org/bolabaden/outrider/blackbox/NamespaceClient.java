@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
@@ -27,10 +28,11 @@ final class NamespaceClient implements AutoCloseable {
         }
     }
 
-    Sidecar.Response ask(String method, String url, String accept, String body) {
+    Sidecar.Response ask(String method, String url, Map<String, String> more, String body) {
         URI uri = URI.create(url);
         String target = uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
-        Map<String, String> headers = Map.of("Host", uri.getRawAuthority(), "Accept", accept, "Connection", "close");
+        Map<String, String> headers = new HashMap<>(more);
+        headers.putAll(Map.of("Host", uri.getRawAuthority(), "Connection", "close"));
         try (Socket socket = sockets.client().socket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), TIMEOUT_MILLIS);

@@ -184,12 +184,16 @@ public final class Namespaces implements AutoCloseable {
 
     /** Sends a GET request from that host. */
     public Sidecar.Response get(String host, String url, String accept) {
-        return clientOn(host).ask("GET", url, accept, "");
+        return get(host, url, Map.of("Accept", accept));
+    }
+
+    public Sidecar.Response get(String host, String url, Map<String, String> headers) {
+        return clientOn(host).ask("GET", url, headers, "");
     }
 
     /** Sends a request with that method and body from that host. */
     public Sidecar.Response send(String host, String method, String url, String body) {
-        return clientOn(host).ask(method, url, "*/*", body);
+        return clientOn(host).ask(method, url, Map.of("Accept", "*/*"), body);
     }
 
     private NamespaceClient clientOn(String host) {

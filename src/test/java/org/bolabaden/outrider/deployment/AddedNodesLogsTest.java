@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where {@code outrider node add} sends a host's logs, and when it moves Loki off the loopback for that. */
+/** Where {@code outrider node add} sends a host's logs, and when it gives Loki a gate for that. */
 @Tag("slow")
 class AddedNodesLogsTest {
     private static final String DECIDE = """

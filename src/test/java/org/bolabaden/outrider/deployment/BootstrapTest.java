@@ -215,6 +215,9 @@ class BootstrapTest {
                 node.etc().resolve("secrets/redis_password"),
                 node.etc().resolve("secrets/api_token"),
                 node.etc().resolve("secrets/grafana_password"),
+                node.etc().resolve("secrets/status_token"),
+                node.etc().resolve("prometheus/status_token"),
+                node.etc().resolve("alloy/logs_token"),
                 node.state().resolve("redis/redis.conf"),
                 node.state().resolve("sentinel/sentinel.conf"))) {
             assertThat(file).isRegularFile().isNotEmptyFile();

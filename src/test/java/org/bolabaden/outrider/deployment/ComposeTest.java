@@ -51,10 +51,12 @@ class ComposeTest {
         assertThat(of("edge")).containsExactlyInAnyOrder("traefik", "haproxy", "outrider");
         assertThat(of("discovery")).containsExactly("docker-filter");
         assertThat(of("redis")).containsExactlyInAnyOrder("redis", "sentinel");
-        assertThat(of("observability")).containsExactlyInAnyOrder("prometheus", "loki", "alloy", "grafana");
-        assertThat(of("logs")).containsExactly("alloy");
-        services.forEach(
-                (name, service) -> assertThat((List<?>) service.get("profiles")).hasSize(name.equals("alloy") ? 2 : 1));
+        assertThat(of("observability"))
+                .containsExactlyInAnyOrder("prometheus", "loki", "alloy", "alloy-filter", "grafana");
+        assertThat(of("loki-gate")).containsExactly("loki-gate");
+        assertThat(of("logs")).containsExactly("alloy", "alloy-filter");
+        services.forEach((name, service) ->
+                assertThat((List<?>) service.get("profiles")).hasSize(name.startsWith("alloy") ? 2 : 1));
     }
 
     private Set<String> of(String profile) {
@@ -88,6 +90,10 @@ class ComposeTest {
                     .as(name)
                     .isEqualTo(List.of("no-new-privileges:true", "label=disable"));
             assertThat(service).as(name).doesNotContainKeys("privileged", "ports", "pid", "devices");
+            if (service.get("volumes").toString().contains("/var/run/docker.sock")) {
+                assertThat(name).endsWith("-filter");
+                assertThat(service).containsEntry("network_mode", "none");
+            }
         });
     }
 
@@ -161,13 +167,13 @@ class ComposeTest {
     }
 
     @Test
-    void everyVariableIsInTheExampleOrFollowsFromOneThatIs() {
+    void everyVariableIsInTheExample() {
         String example = Deployment.text(Deployment.of("node.env.example"));
 
         Pattern.compile("(?<!\\$)\\$\\{([A-Z_]+)")
                 .matcher(Deployment.text(Deployment.of("compose.yaml")))
                 .results()
-                .map(variable -> variable.group(1).replace("LOKI_HOST", "LOKI_URL"))
+                .map(variable -> variable.group(1))
                 .forEach(variable -> assertThat(example).containsPattern("\n#?" + variable + "="));
     }
 
@@ -193,25 +199,37 @@ class ComposeTest {
         assertThat(command).contains("--disable-reporting");
     }
 
+    @Test
+    void prometheusAlloyAndGrafanaListenOnTheLoopback() {
+        assertThat(services.get("prometheus").get("command")).asString().contains("--web.listen-address=127.0.0.1:");
+        assertThat(services.get("alloy").get("command")).asString().contains("--server.http.listen-addr=127.0.0.1:");
+        assertThat(services.get("grafana").get("environment")).asString().contains("GF_SERVER_HTTP_ADDR=127.0.0.1");
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "10.8.0.1, http://10.8.0.1:3100/loki/api/v1/push, 10.8.0.1, 10.8.0.1",
-        "fd00::1, http://[fd00::1]:3100/loki/api/v1/push, fd00::1, [fd00::1]",
-        "10.8.0.1, http://10.8.0.12:3100/loki/api/v1/push, 127.0.0.1, 127.0.0.1",
-        "10.8.0.1, '', 127.0.0.1, 127.0.0.1"
+        "10.8.0.1, http://10.8.0.1:3100/loki/api/v1/push, 10.8.0.1, true",
+        "fd00::1, http://[fd00::1]:3100/loki/api/v1/push, [fd00::1], true",
+        "10.8.0.1, http://10.8.0.12:3100/loki/api/v1/push, 10.8.0.1, false",
+        "10.8.0.1, '', 10.8.0.1, false"
     })
-    void lokiListensWhereTheNodesAreSentAndGrafanaAndItsHealthCheckAskThere(
-            String address, String url, String listens, String host) {
+    void lokiStaysOnTheLoopbackAndOnlyTheFleetsOwnGetsAGateAndTheToken(
+            String address, String url, String host, boolean gated) {
         Bootstrapped node = Bootstrapped.in(
                 directory, Map.of("NODE_ADDRESS", address, "NODES", "node1.example.org=" + address, "LOKI_URL", url));
-
         Map<?, ?> loki = (Map<?, ?>) Deployment.yaml(node.etc().resolve("loki/loki.yaml"));
-        assertThat(((Map<?, ?>) loki.get("server")).get("http_listen_address")).isEqualTo(listens);
-        assertThat(node.etc().resolve("grafana/provisioning/datasources/outrider.yaml"))
-                .content()
-                .contains("\"http://" + host + ":3100\"");
-        assertThat(node.etc().resolve(".env")).content().contains("\nLOKI_HOST=" + host + "\n");
-        assertThat(services.get("loki").get("healthcheck")).asString().contains("http://${LOKI_HOST:");
+
+        assertThat(((Map<?, ?>) loki.get("server")).get("http_listen_address")).isEqualTo("127.0.0.1");
+        assertThat(node.etc().resolve("loki/haproxy.cfg")).content().contains("bind " + host + ":3100\n");
+        assertThat(Deployment.text(node.etc().resolve(".env")).contains(",loki-gate\n"))
+                .isEqualTo(gated);
+        Map<String, Object> endpoint = AlloyFile.read(node.etc().resolve("alloy/outrider.alloy"), Map.of())
+                .blocks()
+                .getLast()
+                .blocks()
+                .getFirst()
+                .attributes();
+        assertThat(endpoint.get("bearer_token_file")).isEqualTo(gated ? "/etc/alloy/logs_token" : null);
     }
 
     @Test

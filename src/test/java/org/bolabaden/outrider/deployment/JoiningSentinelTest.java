@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JoiningSentinelTest {
     private static final String LAST_WITH_OPEN_SENTINELS = "633e50a7";
     private static final String FILE = "/var/lib/bolabaden/sentinel/sentinel.conf";
-    private static final String PROTECT = "/var/lib/bolabaden/bundle/helm-free-deploy/protect-sentinels.sh";
+    private static final String NEWER = "100.0.0";
     private static final String PING = "redis-cli -h $(sed -n 's/^bind //p' " + FILE + ") -p 26379 ping";
 
     private InstallerHosts hosts;
@@ -75,46 +75,47 @@ class JoiningSentinelTest {
 
     @Test
     void aNodeThatHearsNoOtherSentinelFitsIntoBothKindsOfFleetAndSaysSo() {
-        assertThat(install(second, BOOTSTRAP)).contains("gets no password yet", PROTECT);
+        assertThat(install(second, BOOTSTRAP)).contains("gets no password yet", "bootstrap.sh");
 
         assertThat(start(second)).contains("PONG");
         assertThat(second.sh("cat " + FILE)).contains("sentinel sentinel-pass ");
     }
 
     @Test
-    void anOlderFleetStaysOpenUntilItsOwnerProtectsItAndAnOlderBackupThenFollows() {
+    void anOlderFleetStaysOpenUntilAllItsNodesAreUpgradedAndAnOlderBackupThenFollows() {
         install(first, first.bootstrapOf(LAST_WITH_OPEN_SENTINELS));
         start(first);
         stop(first);
         install(first, BOOTSTRAP);
         start(first);
-        assertThat(first.tries(PROTECT + " 2>&1").said())
-                .contains("node2.example.org does not answer", "nothing was changed");
+        assertThat(afterTheInstallersLastStep(first, NEWER)).contains("one of them does not answer");
         assertThat(start(first)).contains("PONG");
 
         install(second, BOOTSTRAP);
         start(second);
-        assertThat(afterTheInstallersLastStep(second)).contains("PONG");
+        assertThat(afterTheInstallersLastStep(second, "0.4.0")).contains("PONG");
         second.sh("cp " + FILE + " /run/backup");
 
-        first.sh(PROTECT + "; " + PROTECT);
+        afterTheInstallersLastStep(first, NEWER);
         assertThat(start(first)).contains("NOAUTH");
         assertThat(start(second)).contains("NOAUTH");
 
         stop(second);
         second.sh("cp /run/backup " + FILE);
         assertThat(start(second)).contains("PONG");
-        assertThat(afterTheInstallersLastStep(second)).contains("NOAUTH");
+        assertThat(afterTheInstallersLastStep(second, NEWER)).contains("NOAUTH");
     }
 
-    /** The Sentinel runs on the host itself, so {@code compose exec -T sentinel COMMAND} is that command. */
-    private static String afterTheInstallersLastStep(Host host) {
+    /** The Sentinel runs on the host itself, so {@code compose exec -T sentinel COMMAND} is that command. These nodes run no Outrider that could tell the other's version. */
+    private static String afterTheInstallersLastStep(Host host, String othersVersion) {
         return host.sh("""
                 set -uo pipefail
+                HERE=/run/checkout/helm-free-deploy
                 for part in messages settings files secrets node redis; do . /run/checkout/helm-free-deploy/lib/$part.sh; done
                 settle /etc/bolabaden/node.env no
                 compose() { "${@:4}"; }
-                must 'the step fails' tell_running_redis
-                """ + PING);
+                outrider_here() { echo VERSION=%s; }
+                must 'the step fails' tell_running_redis 2>&1
+                """.formatted(othersVersion) + PING);
     }
 }

@@ -77,11 +77,21 @@ public final class LogPipeline {
 
     /** Runs all stages. */
     public Shipped run(String job, String line) {
+        Entry entry = processed(job, line);
+        return new Shipped(Map.copyOf(entry.labels), Optional.ofNullable(entry.time));
+    }
+
+    /** Returns the text that Loki gets of that line. */
+    String text(String job, String line) {
+        return processed(job, line).line;
+    }
+
+    private Entry processed(String job, String line) {
         Entry entry = new Entry(line);
         entry.labels.put("job", job);
         entry.labels.put("filename", "/some/where");
         entry.run(steps);
-        return new Shipped(Map.copyOf(entry.labels), Optional.ofNullable(entry.time));
+        return entry;
     }
 
     @Override
@@ -91,7 +101,7 @@ public final class LogPipeline {
 
     /** A line on its way. */
     private static final class Entry {
-        private final String line;
+        private String line;
         private final Map<String, String> labels = new TreeMap<>();
         private final Map<String, String> extracted = new HashMap<>();
         private Instant time;
@@ -110,6 +120,7 @@ public final class LogPipeline {
                 case "match" -> match(step);
                 case "json" -> json(step);
                 case "regex" -> regex(step);
+                case "replace" -> replace(step);
                 case "template" -> template(step);
                 case "timestamp" -> timestamp(step);
                 case "labels" -> labels(step);
@@ -154,6 +165,18 @@ public final class LogPipeline {
             if (matcher.find()) {
                 pattern.namedGroups().keySet().forEach(group -> extracted.put(group, matcher.group(group)));
             }
+        }
+
+        /** The stage replaces the group of each match, and keeps the rest of it. */
+        private void replace(Step step) {
+            Matcher matcher = Pattern.compile(step.text("expression")).matcher(line);
+            StringBuilder replaced = new StringBuilder();
+            int end = 0;
+            while (matcher.find()) {
+                replaced.append(line, end, matcher.start(1)).append(step.text("replace"));
+                end = matcher.end(1);
+            }
+            line = replaced + line.substring(end);
         }
 
         private void template(Step step) {

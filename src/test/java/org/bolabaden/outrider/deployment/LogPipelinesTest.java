@@ -119,6 +119,19 @@ class LogPipelinesTest {
 
     @ParameterizedTest
     @MethodSource("pipelines")
+    void aRequestsQueryDoesNotReachLoki(LogPipeline pipeline) {
+        String json = "{\"RequestPath\":\"/a?%s\",\"RequestPort\":\"-\",\"level\":\"info\"}";
+        String event = "{\"event\":\"backend_down\",\"reason\":\"GET /health?full answered 503\"}";
+
+        for (String query : List.of("token=secret", "a=1\\u0026token=secret", "a=\\\",\\\"B\\\",")) {
+            assertThat(pipeline.text("traefik", json.formatted(query))).isEqualTo(json.formatted("hidden"));
+        }
+        assertThat(pipeline.text("haproxy", HTTP)).isEqualTo(HTTP.replace("?x", "?hidden"));
+        assertThat(pipeline.text("outrider", event)).isEqualTo(event);
+    }
+
+    @ParameterizedTest
+    @MethodSource("pipelines")
     void traefiksOwnLogHasALevelAndNoCode(LogPipeline pipeline) {
         LogPipeline.Shipped shipped = pipeline.run(
                 "traefik", "{\"level\":\"error\",\"error\":\"x\",\"time\":\"2026-11-28T16:40:43Z\",\"message\":\"m\"}");

@@ -37,7 +37,7 @@ class NodesComeAndGoIT {
             aHostBehindAFirewallIsRefused(first, second);
             aHostLocalAddressStopsTheCommand(first, second);
             aHostJoins(first, second);
-            anOlderFleetGetsTheFirewallRulesInOneStep(first, second);
+            bothHaveTheFirewallRulesAndStatusMissesThem(first, second);
             aConflictingEditIsOverwrittenOnlyOnRequest(first, second);
             anInterruptedAddIsFinishedByTheNext(first, second, third);
             aLivingNodeIsRemovedAndUninstalled(first, second, third);
@@ -130,20 +130,18 @@ class NodesComeAndGoIT {
                 .doesNotContain("10.99.0.11");
     }
 
-    private static void anOlderFleetGetsTheFirewallRulesInOneStep(Host first, Host second) {
-        assertThat(first.sh("nft list tables") + second.sh("nft list tables")).doesNotContain("outrider");
-        String step = "/var/lib/bolabaden/bundle/helm-free-deploy/guard-addresses.sh";
-        assertThat(first.sh("outrider lint")).contains(step);
-
-        assertThat(first.sh(step)).contains("node1.example.org has the rules", "node2.example.org has the rules");
-
+    private static void bothHaveTheFirewallRulesAndStatusMissesThem(Host first, Host second) {
+        assertThat(List.of(first.sh("nft list tables"), second.sh("nft list tables")))
+                .allMatch(tables -> tables.contains("outrider_guard"));
         assertThat(second.tries("nft flush ruleset; outrider status").said())
                 .contains("address-guard.nft are not loaded");
     }
 
     private static void assertWatched(String address, Host host, Host first) {
-        assertThat(first.sh("cd /etc/bolabaden; cat prometheus/outrider-targets.yml loki/loki.yaml"))
-                .contains(address + ":9180", "http_listen_address: \"10.99.0.11\"");
+        assertThat(first.sh("cd /etc/bolabaden; cat prometheus/outrider-targets.yml .env"))
+                .contains(address + ":9180", ",loki-gate");
+        String tokens = "cd /etc/bolabaden; cat secrets/status_token alloy/logs_token";
+        assertThat(host.sh(tokens)).isEqualTo(first.sh(tokens));
         assertThat(host.sh("docker inspect -f '{{.service}}' bolabaden-alloy-1"))
                 .contains("http://10.99.0.11:3100/");
         assertThat(host.sh("docker ps -a --format '{{.Names}}'")).doesNotContain("loki");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node at a public address is told what is open there, and its Sentinel has a password. */
+/** A node at a public address is told what listens there, and its Sentinel has a password. {@code PublicAddressIT} tries each port. */
 @Tag("slow")
 class PublicAddressTest {
     private static final String PUBLIC = "203.0.113.5";
@@ -59,12 +59,9 @@ class PublicAddressTest {
                 .said();
 
         assertThat(said)
-                .contains(
-                        "2001:db8::1 is a public address",
-                        "9180: ",
-                        "26379: ",
-                        "3100: Loki, which has no authentication")
-                .contains("node2.example.org has the public address 2001:db8::2");
+                .contains("2001:db8::1 is a public address", "9180: ", "26379: ", "3100: Loki's gate")
+                .contains("node2.example.org has the public address 2001:db8::2")
+                .doesNotContain("need no authentication", "has no authentication");
     }
 
     @Test

@@ -86,7 +86,10 @@ class ReleasedBackupIT {
 
     private static JsonNode get(Host host, String route) throws IOException {
         String path = "/api/v1/" + route;
-        String body = host.sh("curl -sSf 'http://10.99.0.11:9180" + path + "'");
+        String body = host.sh(
+                "curl -sSf -u :$(cat /etc/bolabaden/secrets/status_token) 'http://10.99.0.11:9180" + path + "'");
+        assertThat(host.sh("curl -sS -o /dev/null -w '%{http_code}' 'http://10.99.0.11:9180" + path + "'"))
+                .isEqualTo("401");
         return DescribedResponses.checked("GET", path, new Sidecar.Response(200, "application/json", body))
                 .json();
     }

@@ -173,7 +173,6 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         HealthCheckSuggestions.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(InsecureAccessAudit.lines(where, directory, settings, registry));
-        warn(PasswordlessSentinelCheck.lines(registry));
         warn(PublicTcpPortCheck.lines(settings, registry));
         warn(SecretFileLintCheck.lines(settings, registry));
         warn(directory.conflicts().stream()

@@ -87,7 +87,7 @@ final class DockerHost implements ClientEdge {
 
     /** Returns the response of this host's sidecar at that API path. */
     JsonNode api(String path) {
-        return hosts.askApi(address(), path).json();
+        return hosts.askApi(this, path).json();
     }
 
     /** Returns the backend's status on this host, such as {@code down}; empty if the sidecar reports none. */

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Traffic;
@@ -13,6 +15,7 @@ import org.bolabaden.outrider.blackbox.DescribedResponses;
 import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.deployment.Deployment;
 
 /** Docker hosts on a network of their own, on which there are clients and the internet too. */
 final class DockerHosts implements AutoCloseable {
@@ -158,8 +161,13 @@ final class DockerHosts implements AutoCloseable {
     }
 
     /** Asks a sidecar, and compares its response with this build's OpenAPI document unless other releases take part. */
-    Sidecar.Response askApi(String address, String path) {
-        Sidecar.Response response = network().get(CLIENT, "http://" + address + ":9180" + path, "application/json");
+    Sidecar.Response askApi(DockerHost host, String path) {
+        Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json"));
+        Path token = settings(host).resolve("secrets/status_token");
+        if (Files.exists(token)) {
+            headers.put("Authorization", "Bearer " + Deployment.text(token).strip());
+        }
+        Sidecar.Response response = network().get(CLIENT, "http://" + host.address() + ":9180" + path, headers);
         return otherReleases ? response : DescribedResponses.checked("GET", path, response);
     }
 

@@ -74,7 +74,7 @@ class UpFromTheManual {
             // The hosts have no images of these.
             host.sh("""
                     echo services: >/etc/bolabaden/compose.override.yaml
-                    printf '  %s: {profiles: !override [never]}\\n' loki alloy grafana >>/etc/bolabaden/compose.override.yaml
+                    printf '  %s: {profiles: !override [never]}\\n' loki alloy alloy-filter grafana >>/etc/bolabaden/compose.override.yaml
                     """);
             nodes.reader().type(host, bootstrap);
             host.sh("echo '#' | tee -a /etc/bolabaden/haproxy/base.cfg /etc/bolabaden/prometheus/outrider.rules.yml");

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UpgradeOfARelease {
     private static final String OWN_FILES = """
             cd /etc/bolabaden
-            sha256sum node.env services.yaml secrets/*_* traefik/default.pem /var/lib/bolabaden/traefik/acme.json
-            grep -v '^  tcp_bind: ' watcher.yaml
+            sha256sum node.env services.yaml $(ls secrets/*_* | grep -v status_token) traefik/default.pem /var/lib/bolabaden/traefik/acme.json
+            grep -Ev '^  (tcp_bind|read_token_file): ' watcher.yaml
             grep -c '^# Ours' traefik/traefik.yml
             """;
 
@@ -49,12 +49,22 @@ class UpgradeOfARelease {
             fleet.deleteCheckout();
 
             assertThat(fleet.nodes()).allSatisfy(node -> {
+                assertThat(node.sh("nft list tables")).contains("outrider_guard");
+                assertThat(fromAContainer(node, 26379, "PING")).contains("NOAUTH");
+                assertThat(fromAContainer(node, 9180, "GET /metrics HTTP/1.0")).contains(" 401 ");
                 assertThat(node.sh("outrider node state node1.example.org")).doesNotContain("DRAINED");
                 assertThat(fleet.type(node, "sudo /var/lib/bolabaden/bundle/helm-free-deploy/bootstrap.sh --dry-run"))
                         .contains("there is nothing to do");
             });
             assertThat(fleet.redis(fleet.node(1), 6379, "GET greeting")).contains("hello");
         }
+    }
+
+    /** Returns the first line of the response. */
+    private static String fromAContainer(DockerHost node, int port, String request) {
+        return node.sh("""
+                docker run --rm nginx:1.29 timeout 20 bash -c 'exec 3<>/dev/tcp/%s/%d; printf "%s\\r\\n\\r\\n" >&3; head -n 1 <&3'
+                """.formatted(node.address(), port, request));
     }
 
     @Test
@@ -80,7 +90,7 @@ class UpgradeOfARelease {
             assertThat(outcome.lostWrites()).as("acknowledged writes lost").isZero();
             assertThat(three).map(node -> node.sh(OWN_FILES)).isEqualTo(before);
             assertThat(three)
-                    .as("the one line that an upgrade changes")
+                    .as("the one value that an upgrade changes")
                     .allSatisfy(node -> assertThat(node.sh("grep '^  tcp_bind: ' /etc/bolabaden/watcher.yaml"))
                             .isEqualTo("  tcp_bind: [\"%s\", \"172.17.0.1\"]\n", node.address()));
             assertThat(three)

@@ -50,6 +50,30 @@ class WithoutTheNativeCompiler {
             mount --bind /run/meminfo /proc/meminfo
             """;
 
+    /** A push without and with the token, and a query. Then Alloy's filter is asked for a log, and for a container's files. */
+    private static final String ASK_THE_GATES = """
+            ask() { curl -s -o /dev/null -w '%{http_code} ' "$@"; }
+            loki=http://10.8.0.1:3100/loki/api/v1 token=$(cat /etc/bolabaden/alloy/logs_token)
+            ask -d '{}' $loki/push
+            ask -d '{}' -H "Authorization: Bearer $token" $loki/push
+            ask -H "Authorization: Bearer $token" $loki/labels
+            for call in 'logs?stdout=1' export; do
+                ask --unix-socket /var/lib/bolabaden/alloy/docker.sock "http://docker/containers/bolabaden-outrider-1/$call"
+            done
+            """;
+
+    /** Prints each port of the node's own programs that answers a container, with the status. */
+    private static final String ASK_FROM_A_CONTAINER = """
+            docker run --rm -i nginx:1.29 bash <<'END' 2>/dev/null
+            for address in 10.8.0.1 172.17.0.1; do
+                for port in 3000 3100 8082 8404 9090 9180 12345; do
+                    (exec 3<>/dev/tcp/$address/$port && printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && echo $port $status)
+                done
+            done
+            true
+            END
+            """;
+
     @Test
     void theNodeServesWithTheJvmBuildAndWatchesTheNextOne() throws IOException {
         try (DockerHosts hosts = new DockerHosts()) {
@@ -78,8 +102,7 @@ class WithoutTheNativeCompiler {
             DockerHost second = hosts.up(2);
             assertThat(reader.type(first, "sudo outrider node add root@10.8.0.2 2>&1"))
                     .contains("with the profiles edge logs", "grafana/alloy", "is a node, one of 2")
-                    .as("the stand-in for Loki has no port")
-                    .contains("do not reach Loki at 10.8.0.1");
+                    .doesNotContain("do not reach Loki");
 
             awaitWords(
                     () -> first.run("curl -s 127.0.0.1:9090/api/v1/query -d query=outrider_build_info")
@@ -90,8 +113,10 @@ class WithoutTheNativeCompiler {
                                 .lines())
                         .containsExactly(host.name(), "http://10.8.0.1:3100/loki/api/v1/push");
             }
-            assertThat(first.sh("docker exec bolabaden-loki-1 cat /etc/loki/loki.yaml"))
-                    .contains("http_listen_address: \"10.8.0.1\"");
+            assertThat(second.sh(ASK_THE_GATES))
+                    .as("the stand-in for Loki has no port, so a push that passes gets 503")
+                    .isEqualTo("401 503 403 200 403 ");
+            assertThat(first.sh(ASK_FROM_A_CONTAINER)).isEqualTo("3100 401\n9180 401\n");
             assertThat(second.sh("docker ps --format '{{.Names}}'")).doesNotContain("loki", "grafana", "prometheus");
         }
     }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.deployment.Promtool;
 
 /**
- * A real Prometheus on a fleet's first node, with the shipped scrape job and rules, and the queries of the shipped
+ * A real Prometheus on an installed fleet's first node, with the files that the installer wrote, and the queries of the shipped
  * files.
  */
 public final class FleetPrometheus {
@@ -29,20 +29,12 @@ public final class FleetPrometheus {
 
     public FleetPrometheus(Fleet fleet) {
         host = fleet.node(1);
-        String targets = fleet.nodes().stream()
-                .map(node -> "      - {targets: ['%s:9180'], labels: {instance: %s}}%n"
-                        .formatted(node.privateAddress(), node.name()))
-                .collect(Collectors.joining());
-        host.write("prometheus/outrider.rules.yml", Deployment.text(Deployment.RULES));
-        Path settings = host.write(
-                "prometheus/prometheus.yml",
-                Deployment.text(BUNDLE.resolve("prometheus/scrape.yml")).replaceAll("(?m)^ +- \\{targets: .*\\n", "")
-                        + targets);
+        Path settings = host.installed().path(InstalledNode.ETC + "/prometheus/scrape-file-sd.yml");
         host.application(
                         "prometheus",
                         Promtool.program("prometheus").toString(),
                         "--config.file=" + settings,
-                        "--storage.tsdb.path=" + settings.resolveSibling("data"),
+                        "--storage.tsdb.path=" + host.installed().path(InstalledNode.STATE + "/prometheus"),
                         "--web.listen-address=127.0.0.1:9090")
                 .start();
     }

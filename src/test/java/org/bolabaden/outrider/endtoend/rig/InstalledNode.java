@@ -76,6 +76,11 @@ public final class InstalledNode {
         return new YamlFile(path(ETC + "/registry/services.yaml"));
     }
 
+    /** The token that reading needs. */
+    public String statusToken() {
+        return new YamlFile(path(ETC + "/secrets/status_token")).text().strip();
+    }
+
     /** Copies a file beside traefik.yml, and returns the path at which Traefik sees it. */
     public String giveTraefik(Path file) {
         String inContainer = "/etc/traefik/" + file.getFileName();

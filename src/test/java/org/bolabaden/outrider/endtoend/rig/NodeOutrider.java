@@ -112,10 +112,18 @@ public final class NodeOutrider extends Daemon {
         }
     }
 
-    /** Sends a GET request to the API from the node itself. The status is 0 while the API does not listen. */
+    /** Sends a GET request to the API from the node itself, with an installed node's token. The status is 0 while the API does not listen. */
     public ClientResponse get(String path) {
         try (FleetClient local = node().client(node().privateAddress())) {
-            return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
+            ClientRequest request =
+                    ClientRequest.of("http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
+            return local.ask(
+                    node(),
+                    node().isInstalled()
+                            ? request.with(
+                                    "Authorization",
+                                    "Bearer " + node().installed().statusToken())
+                            : request);
         }
     }
 

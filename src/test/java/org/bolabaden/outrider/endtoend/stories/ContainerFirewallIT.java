@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A container in alder's bridge network has alder's address at birch. The installer's rules keep it from speaking as a
- * node.
+ * node, and its token from reading the fleet's status.
  */
 @GuardsOrWrites
 class ContainerFirewallIT {
@@ -40,6 +40,20 @@ class ContainerFirewallIT {
     private static final String ADDRESS = "172.31.0.2";
     private static final String OFFICE = "192.168.77.5";
     private static final String TOOLS = "tools.example.org";
+    private static final List<String> STATUS = List.of(
+            "",
+            "metrics",
+            "api/v1/status",
+            "api/v1/services",
+            "api/v1/backends",
+            "api/v1/plan",
+            "api/v1/registry",
+            "api/v1/discovered",
+            "api/v1/events",
+            "api/v1/drains",
+            "api/v1/overview",
+            "api/v1/local",
+            "api/v1/local/registry");
 
     private static Fleet fleet;
     private static FleetNode alder;
@@ -154,6 +168,35 @@ class ContainerFirewallIT {
                     .isEqualTo(200);
         }
         assertTheHopMakesNewConnections();
+    }
+
+    @Test
+    void theContainerReadsNothingOfTheFleetWithoutTheToken() {
+        eventually(
+                () -> assertThat(alder.outrider().run("status", "--all").text()).contains("shop.example.org"));
+
+        try (FleetClient inside = new FleetClient(container, ADDRESS)) {
+            for (FleetNode node : fleet.nodes()) {
+                String api = "http://%s:%d/".formatted(node.privateAddress(), NodeOutrider.API_PORT);
+                for (String path : STATUS) {
+                    assertThat(inside.ask(node, api + path).status()).as(path).isEqualTo(401);
+                }
+                ClientRequest pasted = ClientRequest.of(api + "metrics")
+                        .with("Authorization", "Bearer " + alder.installed().statusToken());
+                assertThat(inside.ask(node, pasted).body()).contains("shop.example.org");
+                assertThat(portsBeyondTheLoopback(node)).contains("9180").isSubsetOf("80", "443", "9180", "9191");
+            }
+        }
+    }
+
+    /** The stand-ins for the containers listen in the node's network too, so only the installer's programs count. */
+    private static List<String> portsBeyondTheLoopback(FleetNode node) {
+        return Commands.on(fleet, node.name(), List.of("ss", "-Hltnp", "not src 127.0.0.0/8"))
+                .text()
+                .lines()
+                .filter(line -> !line.contains("pid=" + ProcessHandle.current().pid() + ","))
+                .map(line -> line.replaceFirst(".*?:(\\d+) .*", "$1"))
+                .toList();
     }
 
     /** A connection that alder's proxies have kept from before the rule would prove nothing. */

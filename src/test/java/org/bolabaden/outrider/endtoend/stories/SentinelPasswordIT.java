@@ -29,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @GuardsOrWrites
 @Tag("long")
 class SentinelPasswordIT {
-    private static final String STEP = InstalledNode.STATE + "/bundle/helm-free-deploy/protect-sentinels.sh";
-
     private static final String SECRET = InstalledNode.ETC + "/secrets/redis_password";
 
     private final Installer installer = new Installer().with("--profiles=edge redis");
@@ -87,21 +85,22 @@ class SentinelPasswordIT {
     }
 
     @Test
-    void theStepThatLintNamesProtectsAnOlderFleetAndLosesNoWrite() {
+    void theLastStepOfAnUpgradeProtectsAnOlderFleetAndLosesNoWrite() {
         for (FleetNode node : fleet.nodes()) {
             new YamlFile(node.installed().pathOf("sentinel", "/data/sentinel.conf"))
                     .edit(text -> text.replaceAll("requirepass .*\n", ""));
         }
         start();
-        assertThat(first.outrider().run("lint").text()).contains("sudo " + STEP);
 
         List<String> responses = shell("""
-                BOLABADEN_ETC='%s' '%s' >/dev/null &
+                export BOLABADEN_ETC='%s'
+                for part in messages settings files secrets node redis; do . '%s'/$part.sh; done
+                (settle "$BOLABADEN_ETC/node.env" no && protect_sentinels) >/dev/null &
                 while kill -0 $! 2>/dev/null; do echo INCR count; sleep 0.01; done | %s
                 wait $! || echo the step has failed
                 """.formatted(
                                 first.installed().path(InstalledNode.ETC),
-                                first.installed().path(STEP),
+                                first.installed().path(InstalledNode.STATE + "/bundle/helm-free-deploy/lib"),
                                 client(first, 6379)))
                 .lines()
                 .toList();
@@ -148,9 +147,7 @@ class SentinelPasswordIT {
             assertThat(shell("redis-cli -h " + node.privateAddress() + " -p 26379 SENTINEL FAILOVER redis-main"))
                     .contains("NOAUTH");
         }
-        assertThat(first.outrider().run("lint").text())
-                .contains("no mistake found")
-                .doesNotContain(STEP);
+        assertThat(first.outrider().run("lint").text()).contains("no mistake found");
     }
 
     private void assertAFailoverKeeps(int count) {

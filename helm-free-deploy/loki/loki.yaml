@@ -1,7 +1,7 @@
-# One Loki, which keeps its lines on this node's disk for thirty days. Made by bootstrap.sh from helm-free-deploy/loki/loki.yaml.in.
-# Loki has no login. It listens on loopback, or at the private address if LOKI_URL in node.env names that address.
+# One Loki, which keeps its lines on this node's disk for thirty days. Made by bootstrap.sh from helm-free-deploy/loki/loki.yaml.
+# Loki has no login. So it listens on the loopback, and the other nodes send their lines through the gate of haproxy.cfg.
 auth_enabled: false
-server: {http_listen_address: "@LOKI_ADDRESS@", http_listen_port: 3100, grpc_listen_address: 127.0.0.1, grpc_listen_port: 9095, log_level: warn}
+server: {http_listen_address: 127.0.0.1, http_listen_port: 3100, grpc_listen_address: 127.0.0.1, grpc_listen_port: 9095, log_level: warn}
 common:
   instance_addr: 127.0.0.1
   path_prefix: /loki
