@@ -175,7 +175,6 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         HealthCheckSuggestions.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(InsecureAccessAudit.lines(where, directory, settings, registry));
-        warn(PasswordlessSentinelCheck.lines(registry));
         warn(SecretFileLintCheck.lines(settings, registry));
         warn(directory.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
