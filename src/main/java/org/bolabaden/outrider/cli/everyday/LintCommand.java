@@ -257,7 +257,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         return Stream.concat(
                         SafeDefaults.closedIn(settings, registry).stream().map(ClosedByDefault::line),
                         where.equals(configOption())
-                                ? sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
+                                ? Stream.of(CauseKind.CLOSED_BY_DEFAULT, CauseKind.GUARDS).flatMap(kind -> sidecarCauses(settings, kind))
                                 : Stream.empty())
                 .distinct();
     }

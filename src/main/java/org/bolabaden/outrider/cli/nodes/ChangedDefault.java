@@ -17,14 +17,17 @@ enum ChangedDefault implements LowerCaseEnum {
     /** A container with data and without {@code outrider.copies} is no longer pooled. */
     OWN_DATA,
     /** A listed tcp service without {@code balance} uses one backend. */
-    ONE_BACKEND;
+    ONE_BACKEND,
+    /** A copy that lacks the access control of another node's copy gets no client. */
+    STRICTER_COPY;
 
     /**
      * What a node runs before its upgrade.
      *
      * @param containers the running ones
-     */
-    record Node(String name, Registry registry, List<SharedName> names, List<Container> containers) {}
+ * @param lessProtected its copies that lack the access control of another copy
+ */
+    record Node(String name, Registry registry, List<SharedName> names, List<Container> containers, List<Finding> lessProtected) {}
 
     /**
      * A service that the upgrade would change.
@@ -51,6 +54,7 @@ enum ChangedDefault implements LowerCaseEnum {
         return switch (this) {
             case OWN_DATA -> PoolsWithData.of(node);
             case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
+ case STRICTER_COPY -> node.lessProtected().stream();
         };
     }
 

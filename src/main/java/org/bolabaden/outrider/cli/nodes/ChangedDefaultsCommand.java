@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.cli.nodes;
 
+import java.time.Instant;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,10 +65,10 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
             Registry registry = files().registry(settings);
             NodeName self = registry.nameOf(settings.node());
             if (settings.discovery().flatMap(discovery -> discovery.docker()).isEmpty()) {
-                return new ChangedDefault.Node(self.value(), registry, List.of(), List.of());
+                return new ChangedDefault.Node(self.value(), registry, List.of(), List.of(), List.of());
             }
-            return new ChangedDefault.Node(
-                    self.value(), registry, SharedName.of(saved(settings), self), new DockerApi(docker).containers());
+            SavedRouting saved = saved(settings);
+ return new ChangedDefault.Node(self.value(), registry, SharedName.of(saved, self), new DockerApi(docker).containers(), LessProtectedCopies.of(saved, registry, self, Instant.now()));
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

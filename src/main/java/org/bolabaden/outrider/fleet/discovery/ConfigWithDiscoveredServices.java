@@ -117,7 +117,8 @@ public record ConfigWithDiscoveredServices(
     public Stream<Event> eventsSince(ConfigWithDiscoveredServices before) {
         List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
         AccessControlMismatch.events(before.shared.routes(), shared.routes()).forEach(events::add);
-        HopChangeEvents.between(before.hops(), hops()).forEach(events::add);
+        new ClosedCopyDiagnostics(this).eventsSince(new ClosedCopyDiagnostics(before)).forEach(events::add);
+ HopChangeEvents.between(before.hops(), hops()).forEach(events::add);
         events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
         return events.stream();
     }

@@ -28,7 +28,8 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                                 .filter(route -> route.copyPolicy().takesTurns()
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
-                        new TlsOptionsMismatchDiagnostics(
+                        new ClosedCopyDiagnostics(discovered).causes(now),
+ new TlsOptionsMismatchDiagnostics(
                                         self, discovered.input().routesByNode(), now)
                                 .all(),
                         EntryPointMismatchDiagnostics.among(discovered.input()).causes(now),
@@ -47,10 +48,10 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
         boolean own = claim.node().equals(self);
         boolean shown =
                 switch (refusal.kind()) {
-                    case CONTESTED, GUARDED -> !discovered.input().nodes().isDead(claim.node());
+                    case CONTESTED -> !discovered.input().nodes().isDead(claim.node());
                     case NODE_NAME -> own;
                     case NOT_LISTED -> own && !isPassedOver(claim);
-                    case WRITTEN, REPLACED, SECOND_COPY -> false;
+                    case WRITTEN, REPLACED, SECOND_COPY, GUARDED -> false;
                 };
         if (!shown) {
             return Optional.empty();

@@ -134,8 +134,20 @@ record RequestRouterMatcher(
                                 && closed.rule().startsWith(one.requests().rule())))
                 .map(one -> "is served by " + one.node() + " alone: " + one.reason())
                 .findFirst()
-                .orElse("belongs to a router that another node keeps local only; run 'outrider discovered' on that"
+ .or(() -> whyOwnCopyIsClosed(closed))
+ .orElse("belongs to a router that another node keeps local only; run 'outrider discovered' on that"
                         + " node to see why");
+    }
+
+    private Optional<String> whyOwnCopyIsClosed(HopConfig.Closed closed) {
+        return discovered.shared().refused().stream()
+                .filter(refusal -> refusal.closesOwnNode() && refusal.claim().node().equals(self()))
+                .filter(refusal -> refusal.claim().host().equals(closed.host())
+                        || Stream.ofNullable(discovered.input().containers().get(refusal.claim().id()))
+                                .flatMap(container -> container.localNames().stream())
+                                .anyMatch(name -> name.host().equals(closed.host())))
+                .map(refusal -> "leads to a closed copy: " + refusal.reason())
+                .findFirst();
     }
 
     private Stream<Candidate> localOnly(EntryPointScheme scheme) {

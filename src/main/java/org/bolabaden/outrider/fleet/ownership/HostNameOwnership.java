@@ -61,6 +61,6 @@ public record HostNameOwnership(List<List<RouteClaim>> served, List<RejectedHost
                 claim -> claim.source() == RouteClaim.Source.TRAEFIK && !taken.contains(claim.host());
         return new HostNameOwnership(
                 served.stream().filter(copies -> counts.test(copies.getFirst())).toList(),
-                refused.stream().filter(refusal -> counts.test(refusal.claim())).toList());
+                refused.stream().filter(refusal -> counts.test(refusal.claim()) || refusal.claim().isPassthrough()).toList());
     }
 }

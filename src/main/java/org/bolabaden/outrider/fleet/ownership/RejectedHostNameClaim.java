@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.ownership;
 
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -23,24 +24,61 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
         REPLACED,
         /** Another application had the host first. */
         CONTESTED,
-        /** A TCP router with an address list, or a router with client certificates, had the host first. */
+        /** Another copy, or a pattern in services.yaml, has access control that this one lacks, so its own node closes it too. */
         GUARDED,
         /** The labels say {@code single}, and another node's container is the holder. */
         SECOND_COPY
+    }
+
+    /** Returns true if the claim's own node must keep its clients from the container too. */
+    public boolean closesOwnNode() {
+        return kind == Kind.SECOND_COPY || kind == Kind.GUARDED;
     }
 
     public static RejectedHostNameClaim of(RouteClaim claim, Kind kind, String reason) {
         return new RejectedHostNameClaim(claim, kind, Optional.empty(), reason);
     }
 
-    /** Refuses a container without access control the host that another node has for a protected passthrough name. */
-    public static RejectedHostNameClaim byProtectedName(RouteClaim claim, NodeName holder) {
+    /**
+     * Closes a copy that lacks a part of the access control of {@code strict}.
+     *
+     * @param holder the claim on that node which gets the clients instead
+     */
+    static RejectedHostNameClaim lessProtected(
+            RouteClaim claim, RouteClaim strict, RouteClaim holder, AbsentNodes nodes) {
+        String state = strict.runs()
+                ? nodes.isDead(strict.node()) ? ", although that node is dead" : ""
+                : ", which counts until ten minutes after its removal";
+        String has =
+                switch (strict.source()) {
+                    case CLIENT_CERTIFICATE -> strict.node() + " (mTLS)";
+                    case TCP_ROUTER -> strict.node() + " (a TCP router with an IP allowlist or mTLS)";
+                    case TRAEFIK, OUTRIDER -> strict.description();
+                };
+        return new RejectedHostNameClaim(
+                claim,
+                Kind.GUARDED,
+                Optional.of(holder),
+                "the copy of " + claim.host() + " on " + claim.description() + " lacks the access control of that on "
+                        + has + state + ": give both the same labels for it, and run 'docker compose up -d'");
+    }
+
+    static RejectedHostNameClaim belowProtectedPattern(RouteClaim claim, HostPattern pattern) {
         return of(
                 claim,
                 Kind.GUARDED,
-                claim.description() + " has no access control, but " + holder + " holds " + claim.host()
-                        + " with an IP allowlist or client certificates: give one of them"
-                        + " another host name, or assign it to a node in services.yaml: " + owner(claim));
+                "the copy of " + claim.host() + " on " + claim.description() + " would bypass the access control that"
+                        + " services.yaml gives " + pattern.text() + ": give it access control by its labels");
+    }
+
+    /** Closes a further host of a closed copy's router. */
+    static RejectedHostNameClaim ofClosedRouter(RouteClaim claim, RejectedHostNameClaim closed) {
+        return of(claim, Kind.GUARDED, claim.host() + " leads to a closed copy, since " + closed.reason());
+    }
+
+    /** Returns the remedy for a closed copy that is meant to let in more clients than the other. */
+    public String howToKeepOpen() {
+        return "To serve the copy on " + claim.node() + " as it is, write into services.yaml: " + owner(claim);
     }
 
     static RejectedHostNameClaim replaced(RouteClaim dead, RouteClaim heir) {
@@ -51,13 +89,8 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
                 dead.node() + " is dead, so " + heir.description() + " serves " + dead.host());
     }
 
-    static RejectedHostNameClaim contested(RouteClaim claim, RouteClaim holder, AbsentNodes nodes) {
-        if (claim.hasRuleOf(holder)
-                && claim.application().equals(holder.application())
-                && !claim.letsInLike(holder)
-                && !nodes.isDead(holder.node())) {
-            return new RejectedHostNameClaim(claim, Kind.CONTESTED, Optional.of(holder), unlikeAccess(claim, holder));
-        }
+    public static RejectedHostNameClaim contested(RouteClaim claim, RouteClaim holder, AbsentNodes nodes) {
+        
         String remedy = nodes.isDead(holder.node())
                 ? ". " + holder.node()
                         + " is dead, but a name with access control does not fail over to a container that already"
@@ -73,16 +106,7 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
                         + ", which keeps the name" + remedy);
     }
 
-    private static String unlikeAccess(RouteClaim claim, RouteClaim holder) {
-        RouteClaim open = claim.isProtected() ? holder : claim;
-        RouteClaim restricted = claim.isProtected() ? claim : holder;
-        return open.isProtected()
-                ? "the copies of " + claim.host() + " on " + claim.description() + " and on " + holder.description()
-                        + " differ in their access control: give both the same middleware labels, and run 'docker compose up -d'"
-                : "the copy of " + claim.host() + " on " + open.description() + " lets every client in, unlike that on "
-                        + restricted.description() + ": copy the middleware labels from " + restricted.node() + " to "
-                        + open.node() + ", and run 'docker compose up -d' there";
-    }
+    
 
     /** Refuses the part of a claim that is about plain HTTP. */
     static RejectedHostNameClaim contestedForPlainHttp(RouteClaim claim, RouteClaim holder) {

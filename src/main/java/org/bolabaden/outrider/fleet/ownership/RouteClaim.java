@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.fleet.ownership;
 
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -132,20 +135,48 @@ public record RouteClaim(
             return (middleware == AuthMiddlewarePresence.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
-                    + (named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP)
-                            ? ", but plain HTTP bypasses that" + " protection"
-                            : "");
+                    + (isBypassed() ? ", but plain HTTP bypasses that protection" : "");
         }
 
-        /**
-         * Returns false if the two differ in their address lists, or in the kinds and numbers of their middlewares.
-         */
+        /** Returns true if neither lacks a part of the other. */
         public boolean letsInLike(AccessControl other) {
-            boolean bothNamed = isNamed() && other.isNamed();
-            boolean sameKinds = bothNamed
-                    ? AccessMiddleware.kinds(named).equals(AccessMiddleware.kinds(other.named))
-                    : !middleware.contradicts(other.middleware);
-            return allowed.equals(other.allowed) && sameKinds;
+            return !lacksPartOf(other) && !other.lacksPartOf(this);
+        }
+
+        /** Returns true if the other has a narrower address list, or an access middleware that this one has not. */
+        boolean lacksPartOf(AccessControl other) {
+            return lacksListOf(other) || lacksMiddlewareOf(other) || (isBypassed() && other.holdsAtPlainHttp());
+        }
+
+        private boolean lacksListOf(AccessControl other) {
+            return other.limitsAddresses() && (allowed.isEmpty() || !allowed.stream().allMatch(other::allows));
+        }
+
+        private boolean allows(String range) {
+            return allowed.contains(range)
+                    || AddressRange.parse(range).filter(one -> one.isWithin(allowed)).isPresent();
+        }
+
+        boolean limitsAddresses() {
+            return !allowed.isEmpty() && !allowed.contains("0.0.0.0/0");
+        }
+
+        private boolean lacksMiddlewareOf(AccessControl other) {
+            if (!isNamed() || !other.isNamed()) {
+                return middleware == AuthMiddlewarePresence.NONE && middleware.contradicts(other.middleware);
+            }
+            List<AccessMiddleware> lacking = new ArrayList<>(other.named);
+            lacking.remove(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP);
+            named.forEach(own -> lacking.stream().filter(own::isLike).findFirst().ifPresent(lacking::remove));
+            return !lacking.isEmpty();
+        }
+
+        boolean isBypassed() {
+            return named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP);
+        }
+
+        private boolean holdsAtPlainHttp() {
+            return !isBypassed() && (limitsAddresses() || middleware != AuthMiddlewarePresence.NONE);
         }
 
         /** Returns false if the container has access middlewares that its node's release does not name. */
@@ -281,6 +312,15 @@ public record RouteClaim(
         return competesWith(other)
                 && !isCopyOf(other)
                 && (lower || (younger && (source() != other.source() || ranksLike(other))));
+    }
+
+    /** Returns true if the other is an older application that would keep these requests if both had one access control. */
+    public boolean wouldLoseTo(RouteClaim other) {
+        return OLDEST_FIRST.compare(this, other) > 0
+                && !node.equals(other.node)
+                && !application().equals(other.application())
+                && competesWith(other)
+                && (source() != other.source() || ranksLike(other));
     }
 
     /** Describes the claim for the user: {@code node1 (router shop@docker)}. */

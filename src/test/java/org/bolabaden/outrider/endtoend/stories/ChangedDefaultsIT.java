@@ -97,6 +97,8 @@ class ChangedDefaultsIT {
         run(alder, "settled", site("settled"));
         run(birch, "settled", site("settled"), "outrider.copies=single");
         run(alder, "rival", site("rival"));
+ alder.docker().run("board", site("board"));
+ birch.docker().run("board", site("board"), "traefik.http.routers.board.middlewares=staff", "traefik.http.middlewares.staff.basicauth.users=ann:x");
         run(birch, "other", site("rival").replace("routers.rival", "routers.other"));
         for (String number : List.of("1", "2")) {
             alder.docker().run(withVolume(alder, "shop" + number, "shop" + number + "_data", replica("shop")));
@@ -138,13 +140,13 @@ class ChangedDefaultsIT {
 
     @Test
     void itListsEachPoolWithDataAndEachListedServiceWithoutALineAndNothingElse() {
-        assertThat(listed.lines().filter(line -> !line.startsWith("Add ")))
+        assertThat(listed.lines().filter(line -> !line.startsWith("Add ") && !line.startsWith("To serve ")))
                 .map(line -> line.split(" ", 2)[0])
                 .containsExactlyInAnyOrder(
                         "notes.example.org",
                         "vault.example.org",
                         "issues.example.org",
-                        "half.example.org",
+                        "half.example.org", "board.example.org",
                         "shop.example.org",
                         "shop.example.org",
                         "db",
@@ -155,7 +157,8 @@ class ChangedDefaultsIT {
     void eachEntryNamesTheDataTheOtherCopyAndBothLines() {
         assertThat(listed)
                 .containsPattern("notes on alder.*notes_data.*the copy on birch.*\n.*copies: pool.*copies: single")
-                .containsPattern("shop1 on alder.*shop1_data.*shop2 on the same node")
+                .containsPattern("board.example.org would get no client on alder.*staff.*\n.*nodes: \\[alder]")
+.containsPattern("shop1 on alder.*shop1_data.*shop2 on the same node")
                 .containsPattern("mail in services.yaml.*\n.*'balance: roundrobin'.*'primary: alder'");
     }
 

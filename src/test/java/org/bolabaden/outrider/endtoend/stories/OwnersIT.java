@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.endtoend.stories;
 
+import java.util.function.BiConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
 
@@ -64,7 +65,8 @@ class OwnersIT {
         run(cedar, "ledger", "ledger", copies("one-at-a-time"), Sites.serviceAt(LEDGER));
         Stream.of("shop", "vault").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
         Stream.of("git", "bound", "wiki", "blog").forEach(site -> run(cedar, site, site, OPEN, cedar.service(site)));
-        fleet.start();
+        fleet.certify("*.example.org", "*.birch.example.org");
+ fleet.start();
         List.of(alder, birch).forEach(node -> Reports.awaitClientsAddress(fleet, node, Sites.url("git")));
     }
 
@@ -142,33 +144,36 @@ class OwnersIT {
     }
 
     @Test
-    void aCopyWithTheBouncerButWithoutTheLoginGetsNoClientOfAnotherNodeEvenWhileTheOwnerRestarts() {
+    void aCopyWithTheBouncerButWithoutTheLoginGetsNoClientAtAnyNodeUntilTheLastCopyDropsTheLogin() {
         String photos = """
                 http:
-                  routers: {photos: {rule: 'Host(`photos.example.org`)', service: photos, middlewares: [%s], tls: {}}}
-                  middlewares: {bouncer: {forwardAuth: {address: 'http://127.0.0.1:%d/'}}, staff: %s}
-                  services: {photos: %s}
+                  routers: {photos: {rule: 'Host(`photos.example.org`) || Host(`photos-at.%1$s.example.org`)', service: photos, middlewares: [%2$s], tls: {}}}
+                  middlewares: {bouncer: {forwardAuth: {address: 'http://127.0.0.1:%3$d/'}}, staff: %4$s}
+                  services: {photos: %5$s}
                 """;
-        cedar.label("photos", photos.formatted("bouncer, staff", EchoApplication.PORT, LOGIN, cedar.service("photos")));
-        awaitAnswers("401", "photos", alder);
+        BiConsumer<FleetNode, String> run = (node, middlewares) -> node.label(
+                "photos", photos.formatted(node.name(), middlewares, EchoApplication.PORT, LOGIN, node.service("photos")));
+        run.accept(birch, "bouncer");
+        awaitAnswers("birch", "photos", alder, cedar);
+        awaitAnswers("birch", "photos-at.birch", birch);
 
-        birch.label("photos", photos.formatted("bouncer", EchoApplication.PORT, LOGIN, birch.service("photos")));
-        eventually(() ->
-                assertThat(told(alder, "route_contested", "photos.example.org")).isOne());
-        Sites.awaitHeard(fleet, birch, alder);
-        assertThat(answers("photos", alder, cedar)).containsOnly("401");
-        assertThat(alder.outrider().log()).contains("with authentication", "give both the same authentication");
+        run.accept(cedar, "bouncer, staff");
+        awaitAnswers("401", "photos", alder, birch, cedar);
+        awaitAnswers("418", "photos-at.birch", birch);
+        assertThat(told(alder, "route_guards_differ", "photos.example.org")).isOne();
+        Reports.awaitOutput(birch, "status", "the copy of photos.example.org on birch is closed", "staff (basicauth)");
 
         cedar.unlabel("photos");
-        eventually(() ->
-                assertThat(told(alder, "route_lost", "photos.example.org")).isOne());
+        eventually(() -> assertThat(told(birch, "route_lost", "photos.example.org")).isOne());
         Sites.awaitHeard(fleet, cedar, alder);
-        assertThat(answers("photos", alder, cedar)).doesNotContain("birch");
+        assertThat(answers("photos", alder, birch, cedar)).doesNotContain("birch");
 
-        birch.unlabel("photos");
-        eventually(() ->
-                assertThat(told(alder, "route_settled", "photos.example.org")).isOne());
+        run.accept(cedar, "bouncer");
+        awaitAnswers("birch", "photos", birch);
+        awaitAnswers("birch", "photos-at.birch", birch);
     }
+
+
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
@@ -220,7 +225,7 @@ class OwnersIT {
         eventually(() ->
                 assertThat(told(alder, "route_contested", "blog.example.org")).isOne());
         eventually(() ->
-                assertThat(told(alder, "route_contested", "vault.example.org")).isOne());
+                assertThat(told(alder, "route_guards_differ", "vault.example.org")).isOne());
         Sites.awaitHeard(fleet, cedar, alder);
         Sites.awaitHeard(fleet, cedar, birch);
         cedar.outrider().kill();
@@ -230,10 +235,14 @@ class OwnersIT {
 
         cedar.traefik().kill();
         awaitAnswers("birch", "blog", alder);
-        run(birch, "shop", "shop-rescue", OPEN, birch.service("shop"));
+        birch.label("shop", """
+                http:
+                  routers: {rescue: {rule: 'Host(`shop.example.org`)', service: rescue, tls: {}}}
+                  services: {rescue: %s}
+                """.formatted(birch.service("shop")));
 
         awaitAnswers("birch", "shop", alder, birch);
-        assertThat(answers("vault", alder)).doesNotContain("birch");
+ assertThat(answers("vault", alder, birch)).doesNotContain("birch");
         assertThat(alder.outrider().get("/api/v1/status").body()).contains("{vault.example.org: {nodes: [birch]}}");
         assertThat(told(alder, "route_moved", "shop.example.org")).isOne();
     }

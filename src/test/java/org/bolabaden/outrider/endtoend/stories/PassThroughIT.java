@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.endtoend.stories;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -258,7 +259,8 @@ class PassThroughIT {
                         .seen("node"))
                 .isEqualTo("alder"));
         PassthroughSites.publish(birch, "vault", "", "tls: {}", PassthroughSites.address(birch, "vault", false));
-        PassthroughSites.awaitServed(fleet, birch, "vault", birch);
+        Reports.eventually(() -> assertThat(ask(Source.LAN, birch, ClientRequest.of(Sites.url("vault"))).seen("node")).isEqualTo("alder"));
+ Reports.awaitOutput(birch, "status", "the copy of vault.example.org on birch is closed");
 
         first.close();
         Sites.awaitHeard(fleet, birch, cedar);
@@ -267,9 +269,29 @@ class PassThroughIT {
         assertThat(PassthroughSites.entry(cedar, "vault").path("nodes").toString())
                 .contains("alder")
                 .doesNotContain("birch");
-        assertThat(ask(Source.STRANGER, cedar, ClientRequest.of(Sites.url("vault")))
-                        .reachedContainer())
-                .isFalse();
+        assertThat(fleet.nodes()).noneMatch(node -> ask(Source.STRANGER, node, ClientRequest.of(Sites.url("vault"))).reachedContainer());
+ birch.unlabel("vault");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOlderOpenHttpsRouterIsClosedBesideAnAllowlistOfATcpRouterAndBesideMtls(boolean mtls) {
+        String name = "clash-" + mtls;
+        Sites.publish(birch, name);
+        fleet.client(Source.STRANGER).awaitStatus(200, cedar, Sites.url(name));
+
+        if (mtls) {
+            Sites.publish(alder, name, "tls: {options: visitors}");
+        } else {
+            PassthroughSites.publish(alder, name, "", "tls: {}, middlewares: [" + name + "-lan]", PassthroughSites.address(alder, name, false));
+        }
+
+        Reports.eventually(() -> {
+            assertThat(fleet.nodes()).noneMatch(node -> ask(Source.STRANGER, node, ClientRequest.of(Sites.url(name))).reachedContainer());
+            assertThat(ask(Source.LAN, cedar, ClientRequest.of(Sites.url(name)).withCertificate()).seen("node")).isEqualTo("alder");
+        });
+        birch.unlabel(name);
+        alder.unlabel(name);
     }
 
     @Test

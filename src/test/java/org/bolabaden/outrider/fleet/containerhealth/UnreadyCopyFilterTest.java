@@ -48,7 +48,7 @@ class UnreadyCopyFilterTest {
 
     private void follow() {
         RouteContainer own = new RouteContainer(
-                RouteContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
+                RouteContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false, List.of());
         gate.follow(
                 List.of(
                         new DiscoveredBackend(HERE, ROUTE, true, false, Optional.of(own)),

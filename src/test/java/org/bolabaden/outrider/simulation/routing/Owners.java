@@ -84,7 +84,7 @@ record Owners(Target target, List<Instance> containers) {
      * does.
      */
     private boolean isOutrankedBy(Image rival) {
-        return switch (label()) {
+        return isClosedBy(rival) || switch (label()) {
             case TCP_ROUTER ->
                 rival.label != Image.Label.TCP_ROUTER
                         && (rival.label != Image.Label.OUTRIDER_HTTP || !image().hasAccessControl);
@@ -94,6 +94,13 @@ record Owners(Target target, List<Instance> containers) {
                         || (rival == Image.LOGIN_AT_PATH && target == Target.ADMIN_PAGE);
             case CLIENT_CERTIFICATE, OUTRIDER_HTTP, OUTRIDER_TCP -> false;
         };
+    }
+
+    /** The stricter side wins, and a password comes before an allowlist. */
+    private boolean isClosedBy(Image rival) {
+        return rival.hasAccessControl
+                && (!image().hasAccessControl
+                        || (image() == Image.ADDRESS_LIST && rival.label == Image.Label.HTTP_ROUTER));
     }
 
     @Override

@@ -202,8 +202,8 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                 lists.stream().map(this::ofStrategy).reduce(HeaderHopRequirements.NONE, HeaderHopRequirements::and);
         String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
-            return strategies;
-        }
+            return strategies.allowing(ranges.stream().flatMap(List::stream).toList());
+ }
         if (ranges.size() > 1 || byChain.contains(List.of())) {
             return HeaderHopRequirements.of(
                             Level.ADDRESS,
@@ -262,7 +262,10 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     }
 
     private static String fingerprint(Middleware middleware) {
-        String definition = middleware.type() + middleware.settings().node();
+        return fingerprint(middleware.type() + middleware.settings().node());
+    }
+
+    static String fingerprint(String definition) {
         return HexFormat.of().formatHex(Sha256.digest().digest(definition.getBytes(StandardCharsets.UTF_8)), 0, 8);
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,6 +46,7 @@ final class NodeRouteCollector {
     private final Set<String> closed = new TreeSet<>();
     private final Set<ClaimedHost> unlisted = new TreeSet<>();
     private final Map<String, RouteContainer> containers = new HashMap<>();
+ private final Map<String, List<HopConfig.Closed>> localNamesByService = new HashMap<>();
 
     NodeRouteCollector(
             HostPatternSharingRules patternRules,
@@ -77,6 +79,8 @@ final class NodeRouteCollector {
                 roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
         forClients.forEach(this::judge);
         judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forClients);
+        containers.replaceAll((_, container) ->
+                container.withLocalNames(localNamesByService.getOrDefault(container.service(), List.of())));
         List<WildcardRouter> wildcards = entryPoints.stream()
                 .flatMap(RouterHopConditions::wildcardRouters)
                 .toList();
@@ -127,7 +131,7 @@ final class NodeRouteCollector {
         for (String host : hosts) {
             whyLocalOnly(router, host)
                     .ifPresentOrElse(
-                            why -> keep(router, Set.of(host), List.of(host), why),
+                            why -> keepHost(router, new ClaimedHost(host), entryPoint, why),
                             () -> share(router, new ClaimedHost(host), entryPoint));
         }
     }
@@ -194,6 +198,17 @@ final class NodeRouteCollector {
                         .map(name -> ", expected " + name)
                         .orElse("; set traefik." + (tls ? "https" : "http")
                                 + "_entrypoint in watcher.yaml to the entry point that clients use");
+    }
+
+    private void keepHost(Router router, ClaimedHost host, RouterHopConditions entryPoint, String why) {
+        keep(router, Set.of(host.text()), List.of(host.text()), why);
+        RouteContainer container = RouteContainer.of(entryPoint.chainsOf(router));
+        restricted(router, host)
+                .filter(_ -> container.kind() != RouteContainer.Kind.INTERNAL
+                        && !container.service().isEmpty())
+                .ifPresent(rule -> localNamesByService
+                        .computeIfAbsent(container.service(), _ -> new ArrayList<>())
+                        .add(new HopConfig.Closed(host, rule, entryPoint.scheme(), router.priority())));
     }
 
     private void keep(Router router, Set<String> hosts, List<String> all, String why) {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param tls whether Traefik speaks TLS to the servers
  * @param remembers whether a middleware may judge a request by earlier ones that only this Traefik has seen, as a rate
  *     limit does
+ * @param localNames the requests for local-only hosts that lead to the same service, as for a per-node name
  */
 public record RouteContainer(
         Kind kind,
@@ -29,17 +31,19 @@ public record RouteContainer(
         boolean mayWake,
         String service,
         boolean tls,
-        boolean remembers) {
+        boolean remembers,
+ List<HopConfig.Closed> localNames) {
     private static final Set<String> CALL_OUT = Set.of("plugin", "forwardauth");
     private static final Set<String> REMEMBER = Set.of("ratelimit", "inflightreq", "digestauth", "plugin");
 
     public RouteContainer {
         ports = List.copyOf(ports);
+ localNames = List.copyOf(localNames);
     }
 
     /** Creates a container that speaks plain HTTP, behind a service whose name is not known. */
     public RouteContainer(Kind kind, List<Endpoint> ports, boolean login, boolean mayWake) {
-        this(kind, ports, login, mayWake, "", false, false);
+        this(kind, ports, login, mayWake, "", false, false, List.of());
     }
 
     /** What Traefik does with the route's requests. */
@@ -72,7 +76,11 @@ public record RouteContainer(
                 urls.stream().anyMatch(url -> url.startsWith("https:")),
                 chains.stream()
                         .flatMap(chain -> chain.middlewares().stream())
-                        .anyMatch(middleware -> REMEMBER.contains(middleware.type())));
+                        .anyMatch(middleware -> REMEMBER.contains(middleware.type())), List.of());
+    }
+
+    RouteContainer withLocalNames(List<HopConfig.Closed> names) {
+        return new RouteContainer(kind, ports, login, mayWake, service, tls, remembers, names);
     }
 
     private static Kind kind(List<TraefikService> services) {
@@ -101,11 +109,11 @@ public record RouteContainer(
 
     /** Returns this container as one that no check reaches, so that its ports alone tell of it. */
     public RouteContainer shielded() {
-        return new RouteContainer(kind, ports, true, mayWake, service, tls, remembers);
+        return new RouteContainer(kind, ports, true, mayWake, service, tls, remembers, localNames);
     }
 
     /** Without a request, the closed port of a container that may sleep says nothing. */
     RouteContainer neverProbed() {
-        return mayWake ? new RouteContainer(Kind.UNKNOWN, ports, login, true, service, tls, remembers) : this;
+        return mayWake ? new RouteContainer(Kind.UNKNOWN, ports, login, true, service, tls, remembers, localNames) : this;
     }
 }

@@ -17,7 +17,7 @@ record RouterAccessControls(List<RouterChain> chains) {
     List<AccessMiddleware> named() {
         return accessMiddlewares()
                 .filter(one -> !HeaderHopPolicy.isList(one))
-                .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
+                .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", ""), fingerprint(one)))
                 .toList();
     }
 
@@ -38,6 +38,14 @@ record RouterAccessControls(List<RouterChain> chains) {
 
     private Stream<Middleware> accessMiddlewares() {
         return middlewares().filter(Middleware::controlsAccess);
+    }
+
+    private static String fingerprint(Middleware middleware) {
+        return switch (middleware.type()) {
+            case "forwardauth" -> HeaderHopPolicy.fingerprint(middleware.settings().at("address").text());
+            case "plugin" -> HeaderHopPolicy.fingerprint(middleware.settings().node().toString());
+            default -> "";
+        };
     }
 
     private static String kind(Middleware middleware) {

@@ -49,6 +49,9 @@ record PassthroughDecision(
      * certificates is always served by its local container.
      */
     boolean isServedHere() {
+        if (whyClosedHere().isPresent()) {
+            return false;
+        }
         if (turn().isPresent()) {
             return own.isPresent() && !isKeptOut();
         }
@@ -75,7 +78,7 @@ record PassthroughDecision(
                         .filter(turn -> decision.copyPolicy().isSingle()
                                 || turn.node().isEmpty()
                                 || (copyPolicy().takesTurns()
-                                        && ((own.isPresent() && turn.isAt(peers.self()))
+                                        && ((own.isPresent() && turn.isAt(peers.self()) && whyClosedHere().isEmpty())
                                                 || shared().anyMatch(other -> turn.isAt(other.node()))))));
     }
 
@@ -84,6 +87,15 @@ record PassthroughDecision(
      * gives way only if the Docker filter has taken the host out of its rule.
      */
     boolean isKeptOut() {
+        return whyClosedHere().isPresent() || isOutOfTurn();
+    }
+
+    private Optional<String> whyClosedHere() {
+        return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP && route.isShared())
+                .flatMap(_ -> peers.unavailable().whyClosed(peers.self(), name));
+    }
+
+    private boolean isOutOfTurn() {
         return own.filter(route -> route.kind() == PassthroughRoute.Kind.TCP || isWithheld())
                         .isPresent()
                 && turn().filter(turn -> !turn.isAt(peers.self())).isPresent();
@@ -159,7 +171,8 @@ record PassthroughDecision(
                                 .map(router -> "this node's router " + router.shortName()),
                         peers.byNode().entrySet().stream()
                                 .filter(peer ->
-                                        overTcp && peer.getValue().httpsHosts().contains(name.host()))
+                                        overTcp && peer.getValue().httpsHosts().contains(name.host())
+ && peers.unavailable().whyClosed(peer.getKey(), name).isEmpty())
                                 .map(peer -> "a router of " + peer.getKey()))
                 .findFirst()
                 .map(router -> router + " takes the same name for HTTPS, and gets its connections");
@@ -190,6 +203,7 @@ record PassthroughDecision(
      */
     Optional<String> whyNoPassthrough() {
         return whyNoRouter()
+                .or(() -> whyClosedHere().filter(_ -> shared().findAny().isEmpty()))
                 .or(() -> entryPoint().flatMap(this::refusal))
                 .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
                         .map(turn -> turn.node()
@@ -211,7 +225,7 @@ record PassthroughDecision(
                         ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
                                 + entryPoint.name() + " is not, so forwarding could expose a private service"
                         : peers.unavailable()
-                                .whyWaiting(first)
+                                .whyClosed(first.node(), name)
                                 .orElse(first.node() + " keeps it local only; 'outrider discovered' on " + first.node()
                                         + " says why"));
     }

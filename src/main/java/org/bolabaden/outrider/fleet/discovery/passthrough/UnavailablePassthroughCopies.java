@@ -18,13 +18,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param drained the targets of the drains in force
  * @param dead the dead nodes
  * @param silent the owners' entry points that do not answer
- * @param waiting the open copies that wait for a stopped owner with access control, each with that owner's node
+ * @param waiting the copies that are closed for a lack of access control, each with the reason
  */
 public record UnavailablePassthroughCopies(
         Set<DrainTarget> drained,
         Set<NodeName> dead,
         Set<PassthroughPortProber.Port> silent,
-        Map<Copy, NodeName> waiting,
+        Map<Copy, String> waiting,
         HolderOutcome holders) {
 
     /** The state in which nothing is out. */
@@ -42,13 +42,9 @@ public record UnavailablePassthroughCopies(
         return isDrained(node, route.name()) ? route.down() : route;
     }
 
-    /** Returns why the claimant gets no connections for now; empty if it does not wait for a stopped owner. */
-    Optional<String> whyWaiting(PassthroughOwner rival) {
-        return Optional.ofNullable(
-                        waiting.get(new Copy(rival.node(), rival.route().name())))
-                .map(owner -> "the container on " + rival.node()
-                        + " has no authentication or IP allowlist, and the protected one on " + owner
-                        + " is stopped; the host name stays reserved for the protected container");
+    /** Returns why the node's copy is closed for a lack of access control; empty if it is not. */
+    Optional<String> whyClosed(NodeName node, PassthroughName name) {
+        return Optional.ofNullable(waiting.get(new Copy(node, name)));
     }
 
     boolean isDrained(NodeName node, PassthroughName name) {

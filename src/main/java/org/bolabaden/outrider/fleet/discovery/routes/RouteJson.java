@@ -78,13 +78,16 @@ public final class RouteJson {
         }
         route.access()
                 .named()
-                .forEach(middleware -> into.withObjectProperty("notes")
-                        .withArrayProperty(GUARDS)
-                        .addObject()
-                        .put("kind", middleware.kind())
-                        .put("name", middleware.name()));
+                .forEach(middleware -> write(middleware, into.withObjectProperty("notes").withArrayProperty(GUARDS).addObject()));
         ObjectNode variants = into.putObject("legs");
         route.variants().forEach((scheme, router) -> write(router, variants.putObject(scheme.word())));
+    }
+
+    private static void write(AccessMiddleware middleware, ObjectNode into) {
+        into.put("kind", middleware.kind()).put("name", middleware.name());
+        if (!middleware.fingerprint().isEmpty()) {
+            into.put("fingerprint", middleware.fingerprint());
+        }
     }
 
     /**
@@ -186,7 +189,7 @@ public final class RouteJson {
                 .limit(MAX_ACCESS_MIDDLEWARES)
                 .map(one -> new AccessMiddleware(
                         PrintableText.line(one.path("kind").asText(), MAX_NAME),
-                        PrintableText.line(one.path("name").asText(), MAX_NAME)))
+                        PrintableText.line(one.path("name").asText(), MAX_NAME), PrintableText.line(one.path("fingerprint").asText(), MAX_NAME)))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,14 +12,12 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Copies of an application whose access middlewares are of the same kinds, but have other names. One
- * {@code forwardAuth} may authenticate and the other only ban addresses, which Outrider cannot tell. The copies are
- * copies, and the user is told. Pure.
+ * Copies of an application that all ask for a password, by middlewares with different names. They may have different
+ * users, which Outrider cannot tell. The copies are copies, and the user is told. Pure.
  */
 public record AccessControlMismatch(FleetWideRoute route) {
     private static final String REMEDY =
-            "If the middlewares let in the same clients, give them the same names on all nodes. If not, add the"
-                    + " missing middleware to the less protected copy.";
+            "Give the middlewares the same name and the same users on all nodes.";
 
     public static Stream<AccessControlMismatch> among(List<FleetWideRoute> routes) {
         return routes.stream()
@@ -26,7 +25,7 @@ public record AccessControlMismatch(FleetWideRoute route) {
                 .filter(route -> route.owners().values().stream()
                                 .map(NodeRoute::access)
                                 .filter(RouteClaim.AccessControl::isNamed)
-                                .map(RouteClaim.AccessControl::named)
+                                .map(access -> access.named().stream().filter(AccessMiddleware::asksForPassword).toList())
                                 .distinct()
                                 .count()
                         > 1)
@@ -60,6 +59,6 @@ public record AccessControlMismatch(FleetWideRoute route) {
                 .collect(Collectors.joining(
                         "; ",
                         "",
-                        "; Outrider cannot tell whether one of these requires authentication and the other does not"));
+                        "; Outrider cannot tell whether these have the same users"));
     }
 }

@@ -95,7 +95,7 @@ public record DiscoveredServicesMergeResult(
                                 .map(patterns::narrow),
                         Stream.concat(
                                 shadows,
-                                refused.secondCopies(discovered.values()).map(patterns::narrowAboveLabel)))
+                                Stream.concat(refused.ownCopies(discovered.values()).map(patterns::narrowAboveLabel), refused.ownLocalNames(input.containers()))))
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);

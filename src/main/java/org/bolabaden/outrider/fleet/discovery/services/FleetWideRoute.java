@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
  * @param owners the nodes that have the route, each with its own route; if none has it, those that had it last. With
  *     {@code one-at-a-time} they are in failover order
  * @param apart the nodes that have another application under the same name, each with its own route
- * @param listed the nodes that services.yaml gives the host to, or the node of a single holder that has a second copy;
+ * @param listed the nodes that services.yaml gives the host to, or the owners if another node has a copy that it must close;
  *     else empty
  * @param copyPolicy the owners' {@code X-Outrider-Copies} setting for the host
  */

@@ -55,13 +55,12 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
             taken.add(name);
             CopyPolicy copyPolicy = CopyPolicy.strictest(copies.stream().map(RouteClaim::copyPolicy))
                     .stricter(copyPolicies.getOrDefault(host, CopyPolicy.UNSAID));
+            List<RejectedHostNameClaim> apart = apart(copies, refused.getOrDefault(host, List.of()));
             routes.add(new FleetWideRoute(
                     name,
                     byNode(copies, routesByClaim, copyPolicy.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
-                    byNode(apart(copies, refused.getOrDefault(host, List.of())), routesByClaim, new TreeMap<>()),
-                    refused.getOrDefault(host, List.of()).stream()
-                                    .anyMatch(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
-                                            && refusal.claim().hasRuleOf(copies.getFirst()))
+                    byNode(apart.stream().map(RejectedHostNameClaim::claim).toList(), routesByClaim, new TreeMap<>()),
+ apart.stream().anyMatch(RejectedHostNameClaim::closesOwnNode)
                             ? copies.stream().map(RouteClaim::node).toList()
                             : registry.discovery().of(host.text()).nodes(),
                     copyPolicy));
@@ -95,12 +94,11 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
      * Returns the claims of containers that have the same rule as these copies, but were refused the host name.
      * Containers on dead nodes that have been replaced are left out.
      */
-    private static List<RouteClaim> apart(List<RouteClaim> copies, List<RejectedHostNameClaim> refused) {
+    private static List<RejectedHostNameClaim> apart(List<RouteClaim> copies, List<RejectedHostNameClaim> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() != RejectedHostNameClaim.Kind.REPLACED)
                 .filter(refusal -> refusal.holder().map(copies::contains).orElse(true))
-                .map(RejectedHostNameClaim::claim)
-                .filter(copies.getFirst()::hasRuleOf)
+                .filter(refusal -> refusal.claim().hasRuleOf(copies.getFirst()))
                 .toList();
     }
 

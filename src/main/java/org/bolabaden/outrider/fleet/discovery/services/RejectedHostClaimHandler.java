@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,13 @@ import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 public record RejectedHostClaimHandler(
         NodeName self, List<FleetWideRoute> routes, List<RejectedHostNameClaim> refused) {
     /**
-     * Returns the protected paths of containers whose node is not in the host's {@code nodes} list in services.yaml.
+     * Returns the protected paths of containers that are closed, or whose node is not in the host's {@code nodes}.
      * This node refuses their requests, which would otherwise reach the owner's unprotected router.
      */
     Stream<RefusedPeerRoute> unserved() {
         return refused.stream()
                 .filter(refusal ->
-                        refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
+                        (refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED || refusal.kind() == RejectedHostNameClaim.Kind.GUARDED) && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
                         .map(requests ->
                                 new RefusedPeerRoute(requests, refusal.claim().node(), refusal.reason())));
@@ -38,8 +39,8 @@ public record RejectedHostClaimHandler(
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
-                    case REPLACED, NODE_NAME, GUARDED, SECOND_COPY -> true;
-                    case NOT_LISTED -> !wouldBeOpened(refusal.claim());
+                    case REPLACED, NODE_NAME, SECOND_COPY -> true;
+ case NOT_LISTED, GUARDED -> !wouldBeOpened(refusal.claim());
                     case WRITTEN, CONTESTED -> false;
                 })
                 .map(RejectedHostNameClaim::claim)
@@ -49,23 +50,44 @@ public record RejectedHostClaimHandler(
     }
 
     /**
-     * Returns routers that refuse the clients of this node's second copies, where no route leads them to the holder.
+     * Returns routers that refuse the clients of this node's second and less protected copies, where no route leads them to another copy.
      */
-    Stream<HopConfig.Closed> secondCopies(Collection<Service> served) {
-        return refused.stream()
-                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.SECOND_COPY
-                        && refusal.claim().node().equals(self))
+    Stream<HopConfig.Closed> ownCopies(Collection<Service> served) {
+        return ownRefusals()
+                .filter(RejectedHostNameClaim::closesOwnNode)
                 .flatMap(refusal -> closed(refusal.claim()))
                 .filter(own -> served.stream()
                         .flatMap(service -> service.route().stream())
                         .filter(route -> route.rule().equals(own.rule()))
                         .flatMap(route -> route.routers().stream())
                         .noneMatch(router -> router.scheme() == own.scheme() && router.priority() > own.priority()))
-                .map(own -> new HopConfig.Closed(
-                        own.host(),
-                        own.rule(),
-                        own.scheme(),
-                        Math.clamp(own.priority() + 1L, Integer.MIN_VALUE, Integer.MAX_VALUE)));
+                .map(RejectedHostClaimHandler::above);
+    }
+
+    /**
+     * Returns routers that refuse the clients of the local-only names of this node's less protected copies.
+     *
+     * @param containers this node's containers, by the keys of their routes
+     */
+    Stream<HopConfig.Closed> ownLocalNames(Map<String, RouteContainer> containers) {
+        return ownRefusals()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
+                .flatMap(refusal -> Stream.ofNullable(containers.get(refusal.claim().id())))
+                .flatMap(container -> container.localNames().stream())
+                .map(RejectedHostClaimHandler::above);
+    }
+
+    private Stream<RejectedHostNameClaim> ownRefusals() {
+        return refused.stream()
+                .filter(refusal -> refusal.claim().node().equals(self) && !refusal.claim().isPassthrough());
+    }
+
+    private static HopConfig.Closed above(HopConfig.Closed label) {
+        return new HopConfig.Closed(
+                label.host(),
+                label.rule(),
+                label.scheme(),
+                Math.clamp(label.priority() + 1L, Integer.MIN_VALUE, Integer.MAX_VALUE));
     }
 
     private boolean wouldBeOpened(RouteClaim claim) {

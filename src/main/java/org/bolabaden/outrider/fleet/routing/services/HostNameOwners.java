@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.ownership.StricterCopyRule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +37,12 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
  * equal on all nodes that have the same routes.
  *
  * @param routes the route behind each claim by Traefik's labels
- * @param waiting the open passthrough names that wait for a stopped owner with access control, each with that owner's
- *     node
+ * @param waiting the server names of the copies that are closed for a lack of access control, each with the reason
  */
 public record HostNameOwners(
         Map<RouteClaim, NodeRoute> routes,
         HostNameOwnership ownership,
-        Map<UnavailablePassthroughCopies.Copy, NodeName> waiting) {
+        Map<UnavailablePassthroughCopies.Copy, String> waiting) {
 
     /**
      * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and no
@@ -65,23 +67,55 @@ public record HostNameOwners(
                 .flatMap(one -> one.closed().stream())
                 .collect(Collectors.toSet());
         HostNameOwnershipRules rules = new HostNameOwnershipRules(registry, nodes);
-        AuthBypassGuard bypassGuard = AuthBypassGuard.of(claims.all().stream().filter(counts), rules);
+        Map<RouteClaim, RejectedHostNameClaim> lessProtected = new StricterCopyRule(
+                        rules,
+                        claim -> gone.waiting(claim.node()).contains(claim.id()),
+                        claim -> claims.route(claim).map(NodeRoute::service))
+                .closedAmong(claims.all().stream().filter(counts).toList());
+        List<RejectedHostNameClaim> refused = claims.all().stream()
+                .distinct()
+                .flatMap(claim -> Stream.ofNullable(lessProtected.get(claim)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<RouteClaim> withData = refused.stream()
+                .map(RejectedHostNameClaim::claim)
+                .filter(claim -> claim.runs() && !nodes.isDead(claim.node()))
+                .filter(claim -> claim.copyPolicy().isSingle()
+                        && secondCopy(claim, holders, nodes).isEmpty())
+                .toList();
         List<RouteClaim> competing = new ArrayList<>();
-        List<RejectedHostNameClaim> refused = new ArrayList<>();
         Stream.concat(
                         claims.routes().keySet().stream()
                                 .filter(claim -> !closed.contains(claim.host().text()) && counts.test(claim)),
                         claims.all().stream()
                                 .filter(claim -> claim.source() == RouteClaim.Source.OUTRIDER && claim.hasHost()))
+                .filter(claim -> !lessProtected.containsKey(claim))
                 .forEach(claim -> secondCopy(claim, holders, nodes)
-                        .or(() -> bypassGuard.refusal(claim))
+                        .or(() -> behindClosedData(claim, withData, nodes))
                         .ifPresentOrElse(refused::add, () -> competing.add(claim)));
         HostNameOwnership decided = rules.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
-        List<List<RouteClaim>> served = AuthBypassGuard.withoutDetours(decided.served(), refused);
         refused.addAll(decided.refused());
-        return new HostNameOwners(
-                claims.routes(), new HostNameOwnership(served, refused), bypassGuard.waiting(claims.all()));
+        return new HostNameOwners(claims.routes(), new HostNameOwnership(decided.served(), refused), waiting(refused));
+    }
+
+    /** A closed copy with data keeps its name from other applications, whose clients would write to other data. */
+    private static Optional<RejectedHostNameClaim> behindClosedData(
+            RouteClaim claim, List<RouteClaim> withData, AbsentNodes nodes) {
+        return withData.stream()
+                .filter(older -> older.host().equals(claim.host()) && claim.wouldLoseTo(older))
+                .findFirst()
+                .map(older -> RejectedHostNameClaim.contested(claim, older, nodes));
+    }
+
+    private static Map<UnavailablePassthroughCopies.Copy, String> waiting(List<RejectedHostNameClaim> refused) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
+                        && refusal.claim().serves(EntryPointScheme.HTTPS))
+                .collect(Collectors.toMap(
+                        refusal -> new UnavailablePassthroughCopies.Copy(
+                                refusal.claim().node(), PassthroughName.ofClaim(refusal.claim())),
+                        RejectedHostNameClaim::reason,
+                        (first, _) -> first));
     }
 
     private static Optional<RejectedHostNameClaim> secondCopy(

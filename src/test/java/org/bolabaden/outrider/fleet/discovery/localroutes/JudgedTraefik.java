@@ -35,6 +35,8 @@ public final class JudgedTraefik {
             - {name: oidc@docker, plugin: {oidc: {issuer: a}}}
             - {name: bouncer@docker, forwardAuth: {address: "http://bans"}}
             - {name: sso@docker, forwardAuth: {address: "http://login"}}
+            - {name: gate@docker, forwardAuth: {address: "http://login"}}
+            - {name: deep@docker, ipAllowList: {sourceRange: [10.8.0.0/24], ipStrategy: {depth: 1}}}
             - {name: lax@docker, plugin: {bouncer: {mode: none}}}
             """;
 

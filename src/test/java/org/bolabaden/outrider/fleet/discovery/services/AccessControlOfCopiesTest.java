@@ -1,5 +1,16 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.state;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
@@ -42,7 +53,11 @@ class AccessControlOfCopiesTest {
     }
 
     private static boolean areCopies(JudgedTraefik first, JudgedTraefik second) {
-        return shared(sent(first), sent(second)).getFirst().owners().size() == 2;
+        return serving(first, second).size() == 2;
+    }
+
+    private static List<NodeName> serving(JudgedTraefik first, JudgedTraefik second) {
+        return shared(sent(first), sent(second)).stream().flatMap(route -> route.nodes().stream()).toList();
     }
 
     @ParameterizedTest
@@ -51,12 +66,46 @@ class AccessControlOfCopiesTest {
             bouncer, sso   | bouncer
             bans, basic    | basic
             bans           | zip
-            bans           | oidc
+            deep           | zip
+            basic          | nodes
+            nodes          | sso
             basic          | sso
             """)
-    void copiesWhoseAccessControlsDifferInKindOrNumberAreNoCopies(String one, String other) {
-        assertThat(areCopies(behind(one), behind(other))).isFalse();
-        assertThat(areCopies(behind(other), behind(one))).isFalse();
+    void onlyTheStricterCopyServesWhicheverIsOlder(String stricter, String other) {
+        assertThat(serving(behind(stricter), behind(other))).containsExactly(TestRoutes.HERE);
+        assertThat(serving(behind(other), behind(stricter))).containsExactly(TestRoutes.OTHER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sso, bouncer", "bans, oidc", "bans, lax", "sso, bans"})
+    void copiesOfWhichEitherMayLetStrangersInCloseEachOther(String one, String other) {
+        assertThat(serving(behind(one), behind(other))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sso, gate", "bans, same", "zip, strip"})
+    void theSameSettingsUnderAnotherNameAndHarmlessMiddlewaresKeepTheFailover(String one, String other) {
+        assertThat(areCopies(behind(one), behind(other))).isTrue();
+    }
+
+    @Test
+    void aRuleThatAdmitsOnlySomeAddressesIsAccessControl() {
+        JudgedTraefik office = JudgedTraefik.usual().secure("app", HOST + " && ClientIP(`10.0.0.0/8`)", "service: app");
+
+        assertThat(serving(behind("zip"), office)).containsExactly(TestRoutes.OTHER);
+    }
+
+    @Test
+    void anOpenLabelBelowAProtectedPatternOfServicesYamlIsClosedUntilItHasAnEntry(@TempDir Path directory)
+            throws ConfigurationException {
+        String pattern = "discovery: {}\nhttp: {'*.example.org': {allow: [10.0.0.0/8], backends: ['node2:80']}%s}";
+        Report own = node1(label("shop", WHOLE, 30));
+
+        assertThat(state(directory, pattern.formatted(""), own).running().registry().hopConfig().closed())
+                .extracting(HopConfig.Closed::rule, HopConfig.Closed::priority)
+                .containsExactly(tuple(WHOLE, 31));
+        assertThat(state(directory, pattern.formatted(", shop.example.org: {nodes: [node1]}"), own).shared().routes())
+                .hasSize(1);
     }
 
     @Test
@@ -71,14 +120,14 @@ class AccessControlOfCopiesTest {
     }
 
     @Test
-    void accessControlsOfOneKindWithOtherNamesAreCopiesOfWhichTheUserIsToldOnce() {
-        List<FleetWideRoute> routes = shared(sent(behind("sso")), sent(behind("bouncer")));
+    void passwordsUnderOtherNamesAreCopiesOfWhichTheUserIsToldOnce() {
+        List<FleetWideRoute> routes = shared(sent(behind("basic")), sent(behind("hiding")));
 
         assertThat(routes.getFirst().owners()).hasSize(2);
         assertThat(AccessControlMismatch.events(List.of(), routes))
                 .singleElement()
                 .asString()
-                .contains("sso (forwardauth)", "bouncer (forwardauth)");
+                .contains("basic (basicauth)", "hiding (basicauth)");
         assertThat(AccessControlMismatch.events(routes, routes)).isEmpty();
     }
 

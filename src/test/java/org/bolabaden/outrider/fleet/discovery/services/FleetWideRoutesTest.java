@@ -56,13 +56,13 @@ class FleetWideRoutesTest {
 
     /** Else the third node's clients would get round the list of one by that of the other. */
     @Test
-    void aNodeThatLetsInOtherAddressesStaysApart() {
+    void aNodeThatLetsInMoreAddressesStaysApartEvenIfItIsOlder() {
         NodeRoute listed = TestRoutes.allowing(TestRoutes.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
         FleetWideRoute shop = merged(Map.of(ONE, at("10.8.0.1", listed), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
-        assertThat(shop.nodes()).containsExactly(TWO);
-        assertThat(shop.apart()).containsOnlyKeys(ONE);
+        assertThat(shop.nodes()).containsExactly(ONE);
+        assertThat(shop.apart()).containsOnlyKeys(TWO);
     }
 
     @Test

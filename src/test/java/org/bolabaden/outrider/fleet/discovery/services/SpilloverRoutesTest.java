@@ -53,7 +53,7 @@ class SpilloverRoutesTest {
                 .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
                 .read();
         RouteContainer container =
-                new RouteContainer(RouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+                new RouteContainer(RouteContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers, List.of());
         DiscoveredServicesMergeResult.Input input = new DiscoveredServicesMergeResult.Input(
                 fleet.routesByNode,
                 Map.of(own.key(), container),

@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.holders.HolderOutcome;
+import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
+/** Finds a node's copies that would be closed because a copy on another node has stricter access control. Pure. */
+final class LessProtectedCopies {
+
+    private LessProtectedCopies() {}
+
+    /** Judges the state that the node's sidecar has saved. */
+    static List<Finding> of(SavedRouting saved, Registry registry, NodeName self, Instant now) {
+        Map<NodeName, NodeRoutes> routes = saved.routesFor(self);
+        FleetRouteClaims claims = FleetRouteClaims.of(routes, saved.containers().services());
+        AbsentNodes nodes = new AbsentNodes(saved.owners().dead(), Map.of());
+        return HostNameOwners.of(registry, routes, claims, nodes, saved.gone(), HolderOutcome.NONE, now)
+                .ownership()
+                .refused()
+                .stream()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
+                        && refusal.claim().node().equals(self))
+                .map(refusal -> new Finding(
+                        refusal.claim().host() + " would get no client on " + self + ", since " + refusal.reason()
+                                + ".",
+                        refusal.howToKeepOpen()))
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import org.bolabaden.outrider.support.cause.Condition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
+import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** Reports the copies that are closed because another copy has stricter access control. Pure. */
+record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {
+
+    Stream<Cause> causes(Instant now) {
+        return closed().map(refusal -> cause(refusal, now));
+    }
+
+    /** Returns a warning for each copy that was not closed before. */
+    Stream<Event> eventsSince(ClosedCopyDiagnostics before) {
+        List<String> known = before.closed().map(ClosedCopyDiagnostics::subject).toList();
+        return closed().filter(refusal -> !known.contains(subject(refusal)))
+                .map(refusal -> Event.warn("route_guards_differ")
+                        .service(service(refusal.claim()))
+                        .reason(title(refusal.claim()) + ": " + refusal.reason()));
+    }
+
+    private Stream<RejectedHostNameClaim> closed() {
+        return discovered.shared().refused().stream()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
+                        && !discovered.input().nodes().isDead(refusal.claim().node()));
+    }
+
+    private Cause cause(RejectedHostNameClaim refusal, Instant now) {
+        RouteClaim claim = refusal.claim();
+        boolean down = route(claim).isEmpty()
+                && !claim.isPassthrough()
+                && refusal.holder().filter(RouteClaim::isPassthrough).isEmpty();
+        return new Cause(
+                CauseKind.GUARDS,
+                subject(refusal),
+                down ? Condition.DOWN : Condition.TROUBLE,
+                title(claim),
+                down ? "no other copy may serve" : "",
+                refusal.reason(),
+                refusal.howToKeepOpen(),
+                now,
+                Cause.About.ofService(service(claim)),
+                down ? List.of(service(claim)) : List.of());
+    }
+
+    private static String subject(RejectedHostNameClaim refusal) {
+        return refusal.claim().id() + " " + refusal.claim().node();
+    }
+
+    private static String title(RouteClaim claim) {
+        return "the copy of " + claim.host() + " on " + claim.node() + " is closed";
+    }
+
+    private String service(RouteClaim claim) {
+        return route(claim).map(route -> route.name().value()).orElse(claim.host().sample());
+    }
+
+    /** Returns the route that gets the copy's requests. */
+    private Optional<FleetWideRoute> route(RouteClaim claim) {
+        List<FleetWideRoute> ofHost = discovered.shared().routes().stream()
+                .filter(route -> route.route().host().equals(claim.host()))
+                .toList();
+        return ofHost.stream()
+                .filter(route -> route.route().rule().equals(claim.requests().rule()))
+                .findFirst()
+                .or(() -> ofHost.stream().findFirst());
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.fleet.ownership;
+
+import static org.bolabaden.outrider.config.registry.routes.EntryPointScheme.HTTPS;
+
+import org.bolabaden.outrider.fleet.ownership.RouteClaim.Source;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/**
+ * Compares a claim with a protected claim of another node to the same host. Pure.
+ *
+ * <p>HTTP routers are compared if they have the same name, or want the same requests at the same priority. Other routers
+ * rank as in one Traefik, where a higher priority or a longer path is how users make an exception from a login.
+ *
+ * @param listed whether services.yaml lists nodes for the host, so that priorities do not tell applications apart
+ */
+record CopyComparison(RouteClaim claim, RouteClaim strict, boolean listed) {
+    private static final int HTTPS_PORT = 443;
+
+    /** Returns true if the claim must get no client, because it would let in some that the other keeps out. */
+    boolean closes() {
+        if (port(claim) != port(strict)) {
+            return false;
+        }
+        return switch (claim.source()) {
+            case TRAEFIK -> closesHttpRouter();
+            case OUTRIDER -> strict.requests().all();
+            case TCP_ROUTER -> !claim.isProtected() && strict.serves(HTTPS) && !isAboveTcpRouter();
+            case CLIENT_CERTIFICATE -> false;
+        };
+    }
+
+    static boolean haveOneName(RouteClaim one, RouteClaim other) {
+        return withoutProvider(one).equalsIgnoreCase(withoutProvider(other));
+    }
+
+    private static String withoutProvider(RouteClaim claim) {
+        return claim.requester().name().replaceFirst("@[^@]*$", "");
+    }
+
+    private static int port(RouteClaim claim) {
+        return claim.isPassthrough() ? claim.port() : HTTPS_PORT;
+    }
+
+    private boolean isAboveTcpRouter() {
+        return strict.source() == Source.TCP_ROUTER
+                && !haveOneName(claim, strict)
+                && claim.requests().priorities().getOrDefault(HTTPS, 0)
+                        > strict.requests().priorities().getOrDefault(HTTPS, 0);
+    }
+
+    private boolean closesHttpRouter() {
+        return switch (strict.source()) {
+            case TRAEFIK -> areRivals() && lacks(claim, strict) && !prevails();
+            case CLIENT_CERTIFICATE -> claim.serves(HTTPS) || haveOneName(claim, strict);
+            case TCP_ROUTER -> claim.serves(HTTPS) && !claim.isProtected();
+            case OUTRIDER -> false;
+        };
+    }
+
+    private boolean areRivals() {
+        return haveOneName(claim, strict)
+                || (claim.competesWith(strict)
+                        && claim.serves(HTTPS) == strict.serves(HTTPS)
+                        && (listed || claim.ranksLike(strict)));
+    }
+
+    private static boolean lacks(RouteClaim one, RouteClaim other) {
+        return one.access().lacksPartOf(other.access()) || (usesClientIp(other) && !usesClientIp(one));
+    }
+
+    private static boolean usesClientIp(RouteClaim claim) {
+        return claim.access().byAddress()
+                && Rule.readOrGuess(claim.requests().rule()).usesClientIp();
+    }
+
+    /**
+     * Where each copy has something that the other lacks, one serves if it certainly keeps strangers out. A
+     * {@code forwardAuth} or a plugin may only ban addresses, so two copies with nothing else close each other.
+     */
+    private boolean prevails() {
+        int order = certainty(claim) - certainty(strict);
+        return lacks(strict, claim)
+                && certainty(claim) > 0
+                && (order > 0 || (order == 0 && RouteClaim.OLDEST_FIRST.compare(claim, strict) < 0));
+    }
+
+    private static int certainty(RouteClaim claim) {
+        RouteClaim.AccessControl access = claim.access();
+        if (access.isBypassed()) {
+            return 0;
+        }
+        if (access.named().stream().anyMatch(AccessMiddleware::asksForPassword)) {
+            return 2;
+        }
+        return access.limitsAddresses() || usesClientIp(claim) ? 1 : 0;
+    }
+}
