@@ -11,6 +11,7 @@
 #   --name NAME                this node's name; default: the host's name in that domain
 #   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
 #   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
+#   --public, --private        whether its sites are meant for the internet; default: public if it has a public address, else asked
 #   --profiles "edge redis"    what runs here: edge, redis, observability or logs; default: edge
 #   --entry-points HTTP,HTTPS  the names that your labels give Traefik's entry points at ports 80 and 443; default: web,websecure
 #   --beside                   keep the Traefik that runs on this host: docs/own-proxies.md#keep-your-own-traefik; the default on a new host that has one
@@ -56,6 +57,8 @@ while [ $# -gt 0 ]; do
             shift
             ;;
         --beside) take_option --profiles beside ;;
+        --public) take_option --set PUBLIC=yes ;;
+        --private) take_option --set PUBLIC=no ;;
         --downgrade) DOWNGRADE=yes ;;
         --no-input) INPUT=no ;;
         --no-start) START=no ;;
@@ -207,6 +210,7 @@ check_directories
 check_kind_of_node
 check_orderer
 check_features
+if [ $ONLY_CHECK = no ]; then settle_public $INPUT; fi
 if [ $ONLY_CHECK = no ]; then know_shared_secrets $INPUT; fi
 say "node ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]}, one of $(node_count), profiles ${SETTINGS[PROFILES]}"
 advise_on_public_addresses

@@ -8,6 +8,7 @@
 #       --name NAME                the node's name; default: the host's name in the fleet's domain
 #       --address ADDRESS          its private address; default: the one by which the host reaches this node
 #       --public-address ADDRESS   for its DNS record; default: asked of two echo services
+#       --public, --private        whether its sites are meant for the internet; default: public if it has a public address, else asked
 #       --profiles "edge redis"    what runs there; default: as here, with logs in place of observability
 #       --container NAME           with the profile beside: the container of the host's Traefik, where several run
 #       --anyway                   upgrade a node that cannot be drained, although that stops a container which serves
@@ -56,6 +57,8 @@ while [ $# -gt 0 ]; do
         remove:--force) FORCE=yes ;;
         add:--anyway | address:--anyway) ANYWAY=yes ;;
         add:--downgrade) DOWNGRADE=yes ;;
+        add:--public) WISHED[PUBLIC]=yes ;;
+        add:--private) WISHED[PUBLIC]=no ;;
         remove:--now) NOW=yes ;;
         add:--name | add:--address | add:--public-address | add:--profiles | add:--container | \
             restore:--address | restore:--public-address | restore:--container)

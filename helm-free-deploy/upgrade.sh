@@ -11,6 +11,8 @@
 #   --for DURATION      the drain ends by itself after this time (30m), should this script not come to its end
 #   --anyway            do not ask if a node cannot be drained and the upgrade stops a container that serves, such as the only Redis
 #   --downgrade         go on if a node has a newer version than these scripts
+#   --public NODE       the node's sites are meant for the internet, although it has no public address; may be repeated
+#   --private NODE      they are not, so public nodes give them only to private clients; may be repeated
 #   --image NAME        the published image of the new version, for a node that does not build its own
 #   --executable FILE   the new version's native executable from another machine, so that nothing is compiled here
 #   --build KIND        how the new version is built; see bootstrap.sh --help
@@ -42,7 +44,7 @@ hand_over() { # DIRECTORY ARGUMENT...
 }
 
 # The options as they were given, and those of them that bootstrap.sh needs.
-OPTIONS=() OF_BOOTSTRAP=()
+OPTIONS=() OF_BOOTSTRAP=() WORDS=()
 while [ $# -gt 0 ]; do
     case $1 in
         --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
@@ -55,6 +57,11 @@ while [ $# -gt 0 ]; do
         --image | --build)
             take_option "${@:1:2}"
             OF_BOOTSTRAP+=("$1" "$2") OPTIONS+=("$1")
+            shift
+            ;;
+        --public | --private)
+            [ $# -ge 2 ] || die "$1 wants the name of a node"
+            WORDS+=("$1" "${2,,}") OPTIONS+=("$1")
             shift
             ;;
         --executable)
@@ -82,6 +89,7 @@ done
 [ $DRY = yes ] || [ "$(id -u)" -eq 0 ] || die "must run as root, or be given --dry-run"
 settle "$ENV_FILE" no
 NODE=${SETTINGS[NODE]}
+take_public_and_private "${WORDS[@]}"
 
 if [ $FLEET = yes ]; then
     begin_work

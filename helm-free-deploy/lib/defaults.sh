@@ -19,12 +19,24 @@ new_defaults() {
 
 # Runs on any node, and changes nothing there. Prints two lines for each affected service: the change, and the fix. The new version gets
 # Docker's own socket, because the filter of an earlier release hides the volumes.
-affected_services() { # NEW IMAGE, PRESENT DEFAULTS
-    local container=bolabaden-outrider-1
+affected_services() { # NEW IMAGE, PRESENT DEFAULTS, PUBLIC NODES, yes OR no IF THE OWNER CALLS THIS NODE PUBLIC OR PRIVATE
+    local container=bolabaden-outrider-1 said=${4/yes/true}
     docker run --rm --pull never --network host --user 0:0 --cap-drop ALL --cap-add DAC_OVERRIDE --read-only --tmpfs /tmp --no-healthcheck \
         --security-opt label=disable --label traefik.enable=false --volumes-from $container:ro -v /var/run/docker.sock:/var/run/docker.sock:ro \
         --env-file <(docker inspect -f '{{range .Config.Env}}{{println .}}{{end}}' $container | grep -E '^OUTRIDER_\w+=') \
-        "$1" node affected "--present=$2" </dev/null
+        ${said:+--env "OUTRIDER_PUBLIC=${said/no/false}"} "$1" node affected "--present=$2" "--public-nodes=$3" </dev/null
+}
+
+# yes or no for each node that upgrade.sh was told is public or private. SEEN_PUBLIC has those whose files make them public.
+declare -A SAID_PUBLIC=()
+SEEN_PUBLIC=''
+
+public_members() {
+    local name
+    for name in "${!SAID_PUBLIC[@]}"; do
+        if [ "${SAID_PUBLIC[$name]}" = yes ]; then printf '%s,' "$name"; fi
+    done
+    echo "$SEEN_PUBLIC"
 }
 
 NEW_DEFAULTS='' AFFECTED=''
@@ -67,5 +79,5 @@ note_affected_here() {
     if ! has_new_image; then say_unchecked "${SETTINGS[NODE]}" && return; fi
     know_new_defaults
     present=$(present_defaults)
-    if lacks_defaults "$present"; then note_affected "${SETTINGS[NODE]}" affected_services "$(own_image)" "$present"; fi
+    if lacks_defaults "$present"; then note_affected "${SETTINGS[NODE]}" affected_services "$(own_image)" "$present" "$(public_members)" "${SETTINGS[PUBLIC]}"; fi
 }

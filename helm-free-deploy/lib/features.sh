@@ -91,6 +91,10 @@ missing_watcher_lines() {
         echo "# Outrider writes the other nodes' edits into this directory. services.yaml beside this file is a link to it."
         echo "source: registry/services.yaml"
     fi
+    if [ -n "$(public_line)" ] && ! watcher_has '^public:'; then
+        echo "# Public nodes give a private node's sites only to private clients: docs/security.md#public-and-private-nodes."
+        public_line
+    fi
     if keeps_record && ! watcher_has '^dns:'; then
         cat <<END
 # This node's public records: docs/certificates.md.

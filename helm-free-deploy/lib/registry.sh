@@ -128,6 +128,7 @@ advise_on_options() {
             warn "$watcher is not updated by the installer, and lacks ${GIVEN[$key]}: write it there too"
         fi
     done
+    if [ -n "${GIVEN[PUBLIC]:-}" ] && ! watcher_has "^$(public_line)"; then warn "$watcher is not updated by the installer: write '$(public_line)' there"; fi
     if [ -n "${CF_DNS_API_TOKEN:-}" ] && outrider_orders && ! keeps_record && ! watcher_has '^dns:'; then
         warn "the token is not used yet. To have this node keep its DNS records: sudo $BUNDLE/bootstrap.sh --set DNS=cloudflare"
     fi

@@ -4,10 +4,10 @@
 
 KEYS=(DOMAIN ACME_EMAIL NODE NODE_ADDRESS NODES ACME_CA PROFILES OUTRIDER_BUILD OUTRIDER_IMAGE REDIS_PRIMARY REDIS_QUORUM LOKI_URL
     TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS TRAEFIK_CONTAINER DOCKER_ADDRESS
-    ENTRY_POINTS ADDRESS_GUARD)
+    ENTRY_POINTS ADDRESS_GUARD PUBLIC)
 declare -A SETTINGS=()
 
-for part in bundle yaml addresses certificates features options beside gateway entry-points renaming guard; do
+for part in bundle yaml addresses certificates features options beside gateway entry-points renaming guard public; do
     # shellcheck source=/dev/null
     . "${BASH_SOURCE[0]%/*}/$part.sh"
 done
@@ -33,6 +33,7 @@ default_of() { # KEY
         DOCKER_ADDRESS) default_docker_address ;;
         ENTRY_POINTS) echo web,websecure ;;
         ADDRESS_GUARD) default_guard ;;
+        PUBLIC) default_public ;;
         BOLABADEN_ETC) echo /etc/bolabaden ;;
         BOLABADEN_STATE) echo /var/lib/bolabaden ;;
     esac
@@ -64,7 +65,7 @@ explain() { # KEY
         ACME_EMAIL) echo "your mail address for the certificate authority, whose terms you accept with it" ;;
         PROFILES) echo "what runs here: edge or beside, redis, observability or logs" ;;
         CERTIFICATES) echo "outrider or traefik" ;;
-        DISCOVERY | ADDRESS_GUARD) echo "yes or no" ;;
+        DISCOVERY | ADDRESS_GUARD | PUBLIC) echo "yes or no" ;;
         ENTRY_POINTS) echo "the names of the entry points at ports 80 and 443, such as http,https" ;;
         REGISTRY) echo "peers or own" ;;
         DNS) echo "cloudflare or none" ;;
@@ -89,6 +90,7 @@ pattern_of() { # KEY
         CERTIFICATES) echo '^(outrider|traefik)$' ;;
         DISCOVERY | ADDRESS_GUARD) echo '^(yes|no)$' ;;
         ENTRY_POINTS) echo '^[A-Za-z][A-Za-z0-9_-]*,[A-Za-z][A-Za-z0-9_-]*$' ;;
+        PUBLIC) echo '^(yes|no)?$' ;;
         REGISTRY) echo '^(peers|own)$' ;;
         DNS) echo '^(cloudflare|none)$' ;;
         PUBLIC_ADDRESS) echo '^[0-9A-Fa-f.:]*$' ;;

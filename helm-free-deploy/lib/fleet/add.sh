@@ -44,6 +44,11 @@ inherit() {
     take_primary
 }
 
+ask_whether_public() {
+    if [ -n "${HOST[NODE]:-}${NEW[PUBLIC]:-}${NEW[PUBLIC_ADDRESS]:-}" ] || [ "${NEW[DNS]}" = cloudflare ] || any_is_public "${HOST[ipv4]:-}"; then return; fi
+    if [ -t 0 ] && [ -t 1 ] && owner_says_public "${NEW[NODE]}"; then NEW[PUBLIC]=yes; fi
+}
+
 # Sends a new shipper to where this node's logs go. A Loki on this node's loopback moves to the private address for that, by way of GIVEN.
 settle_logs() {
     if [[ ${NEW[PROFILES]} != *logs* || ${HOST[PROFILES]:-} == *logs* ]]; then return; fi
@@ -142,6 +147,7 @@ add_node() { # TARGET
     meet_host "$1"
     settle_new_node "$1"
     if [ -z "${HOST[NODE]:-}" ]; then inherit; elif is_published; then NEW[OUTRIDER_IMAGE]=${SETTINGS[OUTRIDER_IMAGE]}; fi
+    ask_whether_public
     settle_logs
     make_new_options
     reach_members "${NEW[NODE]}"

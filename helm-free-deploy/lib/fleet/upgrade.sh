@@ -10,6 +10,7 @@ upgrade_there() { # TARGET [OPTION]
     fi
     if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
     if [ "$DOWNGRADE" = yes ]; then options+=(--downgrade); fi
+    if [ "${FLEET:-no}" = yes ]; then options+=("${WORDS[@]}"); fi
     on "$1" bash "$INCOMING/helm-free-deploy/upgrade.sh" "${options[@]}" </dev/null
 }
 
@@ -54,6 +55,7 @@ survey_fleet() {
     say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) bring these nodes to $(spell_version "$new"), in this order:"
     step "$NODE, which has $(spell_version "$(version_of "$BUNDLE")")"
     check_version
+    if [ "${SETTINGS[PUBLIC]}" = yes ] || { [ -z "${SETTINGS[PUBLIC]}" ] && watcher_has '^(public: *true|dns:)'; }; then SEEN_PUBLIC+=$NODE,; fi
     for member in $(members_but "$NODE"); do
         if ! reach "$member"; then
             warn "ssh cannot connect to ${member%%=*}, which is left out: $(why_no_connection)"
@@ -61,9 +63,15 @@ survey_fleet() {
         fi
         meet_host "$(target_of "$member")"
         check_identity "$member"
+        note_if_public "${member%%=*}"
         step "${member%%=*}, which has $(spell_version "${HOST[version]}")"
         refuse_downgrade "${member%%=*}" "${HOST[version]}" "$new"
     done
+}
+
+# The peers know a node's interfaces, but not its files.
+note_if_public() { # NAME
+    if [ -z "${SAID_PUBLIC[$1]:-}" ] && { [ -n "${HOST[public]:-}" ] || any_is_public "${HOST[PUBLIC_ADDRESS]:-}"; }; then SEEN_PUBLIC+=$1,; fi
 }
 
 check_identity() { # NAME=ADDRESS
@@ -85,7 +93,7 @@ give_new_image() { # NAME TARGET
 }
 
 note_affected_there() { # NAME=ADDRESS
-    local name=${1%%=*} target present
+    local name=${1%%=*} target present said
     target=$(target_of "$1")
     meet_host "$target"
     if [ -z "${HOST[build]}" ]; then return; fi
@@ -96,7 +104,8 @@ note_affected_there() { # NAME=ADDRESS
     elif ! has_same_image "$target"; then
         say_unchecked "$name" && return
     fi
-    note_affected "$name" call_on "$target" affected_services "$(own_image)" "$present" </dev/null
+    said=${SAID_PUBLIC[$name]:-$(if any_is_public "${HOST[PUBLIC_ADDRESS]:-}"; then echo yes; fi)}
+    note_affected "$name" call_on "$target" affected_services "$(own_image)" "$present" "$(public_members)" "$said" </dev/null
 }
 
 # Asks all nodes before the first one changes, so that the owner gets one list and never a fleet of two versions.

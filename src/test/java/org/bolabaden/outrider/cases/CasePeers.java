@@ -42,7 +42,7 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                         part(LocalRoutingReport::ages),
                         part(LocalRoutingReport::gone),
                         dead.keySet())
-                .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
+                .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of())).withExposures(part(LocalRoutingReport::exposure));
     }
 
     private <T> Map<NodeName, T> part(Function<LocalRoutingReport, T> of) {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.everyday;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;

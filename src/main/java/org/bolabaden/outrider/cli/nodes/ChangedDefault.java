@@ -17,14 +17,16 @@ enum ChangedDefault implements LowerCaseEnum {
     /** A container with data and without {@code outrider.copies} is no longer pooled. */
     OWN_DATA,
     /** A listed tcp service without {@code balance} uses one backend. */
-    ONE_BACKEND;
+    ONE_BACKEND,
+    /** Public nodes give a private node's sites, and those at further entry points, only to private clients. */
+    PRIVATE_NODES;
 
     /**
      * What a node runs before its upgrade.
      *
      * @param containers the running ones
      */
-    record Node(String name, Registry registry, List<SharedName> names, List<Container> containers) {}
+    record Node(String name, Registry registry, List<SharedName> names, List<Container> containers, SitesThatTurnPrivate sites) {}
 
     /**
      * A service that the upgrade would change.
@@ -50,7 +52,8 @@ enum ChangedDefault implements LowerCaseEnum {
     private Stream<Finding> findings(Node node) {
         return switch (this) {
             case OWN_DATA -> PoolsWithData.of(node);
-            case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
+            case PRIVATE_NODES -> node.sites().findings();
+ case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
         };
     }
 

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.cli.nodes;
 
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,6 +52,9 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
         @Option(names = "--present", description = "What 'node defaults' of the running version prints")
         String present = "";
 
+        @Option(names = "--public-nodes", description = "The nodes that are public without a public address")
+        String publicNodes = "";
+
         @Option(names = "--docker", description = "Docker's own socket")
         Path docker = Path.of("/var/run/docker.sock");
 
@@ -63,11 +68,13 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
             NodeSettings settings = files().settings();
             Registry registry = files().registry(settings);
             NodeName self = registry.nameOf(settings.node());
+            SavedRouting saved = settings.discovery().isEmpty() ? SavedRouting.NONE : saved(settings);
+            SitesThatTurnPrivate sites = SitesThatTurnPrivate.of(settings, registry, saved, LocalInterfaceAddresses.read().all(), PeerReportsFile.in(settings.stateDir()).read(), List.of(publicNodes.split(",", -1)));
             if (settings.discovery().flatMap(discovery -> discovery.docker()).isEmpty()) {
-                return new ChangedDefault.Node(self.value(), registry, List.of(), List.of());
+                return new ChangedDefault.Node(self.value(), registry, List.of(), List.of(), sites);
             }
             return new ChangedDefault.Node(
-                    self.value(), registry, SharedName.of(saved(settings), self), new DockerApi(docker).containers());
+                    self.value(), registry, SharedName.of(saved, self), new DockerApi(docker).containers(), sites);
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

@@ -61,10 +61,8 @@ record SharedName(RouteClaim claim, Optional<String> service, List<NodeName> poo
 
     /** Returns true if the container gets the name's clients: by its own labels, or by a file's router to its service. */
     boolean leadsTo(Container container) {
-        String requester = claim.source() == RouteClaim.Source.OUTRIDER
-                ? claim.id()
-                : claim.requester().name();
-        return LabelledNames.of(container).include(requester, claim.host().text())
+        
+        return LabelledNames.of(container).make(claim)
                 || service.map(name -> CopySettingKeys.ofService(name + "@" + LabelConfigParser.PROVIDER))
                         .filter(OutriderLabels.read(List.of(container)).routers()::containsKey)
                         .isPresent();

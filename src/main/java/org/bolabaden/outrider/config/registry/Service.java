@@ -299,6 +299,31 @@ public record Service(
                 actions);
     }
 
+    /** Returns a copy with other backends, or for other clients. */
+    public Service with(List<Backend> some, Optional<DiscoveredRoute> otherRoute, Site otherSite) {
+        return new Service(
+                name,
+                section,
+                aliases,
+                port,
+                balance,
+                cache,
+                primary,
+                dependsOn,
+                maintenance,
+                some,
+                readsOf,
+                ownBinds,
+                middlewares,
+                otherRoute,
+                otherSite,
+                copyPolicy,
+                turn,
+                namesBalance,
+                standbys,
+                actions);
+    }
+
     /** Returns true if every node accepts the service's port at all its addresses. */
     public boolean hasPublicPort() {
         return site.entryPoint().publicPort();

@@ -100,7 +100,7 @@ public record Site(
      * @param certificate the certificate with which HAProxy terminates the TLS of a tcp service
      * @param proxies the CIDR ranges whose connections begin with a PROXY protocol header
      * @param publicPort whether HAProxy binds the port of a tcp service at all addresses, whatever
-     *     {@code haproxy.tcp_bind} says
+     *     {@code haproxy.tcp_bind} says; for an http service, whether the internet gets its backends on private nodes
      */
     public record EntryPoint(
             Optional<String> resolver,
@@ -109,6 +109,12 @@ public record Site(
             Optional<Path> certificate,
             List<String> proxies,
             boolean publicPort) {}
+
+    /** Returns a copy with this IP allowlist. */
+    public Site allowing(List<String> ranges) {
+        Access changed = new Access(ranges, access.users, access.forward, access.rate, access.maxBody);
+        return new Site(reach, changed, changes, entryPoint, sticky, timeout, maxSessions, errorPages);
+    }
 
     public Site withPublicPort(boolean open) {
         EntryPoint changed = new EntryPoint(

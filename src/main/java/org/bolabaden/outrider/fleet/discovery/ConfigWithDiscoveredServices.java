@@ -196,8 +196,7 @@ public record ConfigWithDiscoveredServices(
                 fault,
                 routeCounts,
                 Stream.of(
-                                remedies.map(traefik -> traefik.lines(
-                                                choices, configured.registry().discovery()))
+                                remedies.map(traefik -> traefik.lines(choices))
                                         .orElse(List.of()),
                                 refused,
                                 moreRemedies)

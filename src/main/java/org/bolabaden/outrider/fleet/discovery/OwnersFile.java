@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,12 +23,13 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param dead the dead nodes, each with its last sign of life
  * @param pools the hosts that were reported as pools, each with the time of the report
  * @param formerPools the claims with data that stay a pool after an upgrade; empty in the file of a release that read no mounts
+ * @param exposures which nodes and sites are public
  */
 public record OwnersFile(
         Optional<NodeName> self,
         Map<NodeName, Instant> dead,
         Map<String, Instant> pools,
-        Optional<Set<String>> formerPools) {
+        Optional<Set<String>> formerPools, Map<NodeName, NodeExposure> exposures) {
     private static final String NAME = "owners.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
@@ -35,16 +38,18 @@ public record OwnersFile(
             Optional<String> node,
             Map<String, Instant> dead,
             Map<String, Instant> pools,
-            Optional<List<String>> formerPools)
+            Optional<List<String>> formerPools, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposure> exposures)
             implements JsonRecord {
         OwnersFile toOwners() {
             Map<NodeName, Instant> deaths = new TreeMap<>();
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
-            return new OwnersFile(
+            Map<NodeName, NodeExposure> byNode = new TreeMap<>();
+ exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure));
+ return new OwnersFile(
                     node.filter(HostName::isValid).map(NodeName::new),
                     deaths,
                     new TreeMap<>(pools),
-                    formerPools.map(Set::copyOf));
+                    formerPools.map(Set::copyOf), byNode);
         }
     }
 
@@ -54,19 +59,21 @@ public record OwnersFile(
      */
     public static OwnersFile read(Path stateDirectory) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toOwners)
-                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of())));
+                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of()), Map.of()));
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
     public void write(Path stateDirectory) throws IOException {
         Map<String, Instant> deaths = new TreeMap<>();
         dead.forEach((node, alive) -> deaths.put(node.value(), alive));
-        FILE.write(
+        Map<String, NodeExposure> byName = new TreeMap<>();
+ exposures.forEach((node, exposure) -> byName.put(node.value(), exposure));
+ FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
                         self.map(NodeName::value),
                         deaths,
                         new TreeMap<>(pools),
-                        formerPools.map(ids -> ids.stream().sorted().toList())));
+                        formerPools.map(ids -> ids.stream().sorted().toList()), byName));
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.docker;
 
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,5 +45,11 @@ public record LabelledNames(Set<String> requests) {
 
     public boolean name(String host) {
         return hosts().anyMatch(host::equals);
+    }
+
+    /** Returns true if these labels make the claim. */
+    public boolean make(RouteClaim claim) {
+        String requester = claim.source() == RouteClaim.Source.OUTRIDER ? claim.id() : claim.requester().name();
+        return include(requester, claim.host().text());
     }
 }

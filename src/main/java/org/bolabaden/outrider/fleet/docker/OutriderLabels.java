@@ -34,6 +34,7 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
  *       another one
  *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
+ *   <li>{@code outrider.public=true}: public nodes give its sites to all clients, although its node is private
  *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link CopyPolicy}, for all that the container serves
  *   <li>{@code outrider.check=/health}, or {@code off}: see {@link HealthCheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
@@ -44,7 +45,8 @@ import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 public final class OutriderLabels {
     private static final String TCP = "outrider.tcp";
     private static final String PUBLIC_TCP = "outrider.tcp.public";
-    private static final String HTTP = "outrider.http";
+    private static final String PUBLIC = "outrider.public";
+ private static final String HTTP = "outrider.http";
     private static final String COPIES = "outrider.copies";
     private static final String CHECK = "outrider.check";
     private static final String ENABLE = "outrider.enable";
@@ -101,6 +103,10 @@ public final class OutriderLabels {
         return new HealthCheckLabels(byRouter);
     }
 
+    public static boolean isPublic(Container container) {
+        return container.label(PUBLIC).filter("true"::equalsIgnoreCase).isPresent();
+    }
+
     /** Returns what the label says of the copies, or else what the mounts do. */
     public static CopyPolicy copies(Container container) {
         boolean hasData = !container.data().isEmpty() && !container.isOneOff();
@@ -126,7 +132,7 @@ public final class OutriderLabels {
                                         ? label + "=" + container.labels().get(label)
                                         : label,
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
-                                        + " outrider.tcp.public, outrider.http, outrider.check with a path or off, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
+                                        + " outrider.tcp.public, outrider.http, outrider.check with a path or off, outrider.public or outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
     }
 
@@ -151,7 +157,7 @@ public final class OutriderLabels {
         return !label.startsWith("outrider.")
                 || label.equals(TCP)
                 || label.equals(PUBLIC_TCP)
-                || label.equals(HTTP)
+                || label.equals(HTTP) || (label.equals(PUBLIC) && value.matches("(?i)true|false"))
                 || (label.equals(CHECK) && HealthCheckLabels.isValid(value))
                 || (label.equals(COPIES) && CopyPolicy.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));

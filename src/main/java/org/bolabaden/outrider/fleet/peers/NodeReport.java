@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +82,7 @@ public record NodeReport(
         Optional<HolderReport> holders,
         List<AlertDeliveryReport> receivers,
         ContainerNamesByService containerNames,
-        Set<String> ejected) {
+        Set<String> ejected, Optional<NodeExposure> exposure) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -129,7 +130,7 @@ public record NodeReport(
                 Optional.empty(),
                 List.of(),
                 ContainerNamesByService.NONE,
-                Set.of());
+                Set.of(), Optional.empty());
     }
 
     /**
@@ -184,6 +185,10 @@ public record NodeReport(
     /** Returns a copy with these gone names. */
     public NodeReport withGone(GoneReport names) {
         return NodeReportBuilder.of(this, copy -> copy.gone = names);
+    }
+
+    public NodeReport withExposure(Optional<NodeExposure> own) {
+        return NodeReportBuilder.of(this, copy -> copy.exposure = own);
     }
 
     /** Returns a copy with these addresses of the machine. */

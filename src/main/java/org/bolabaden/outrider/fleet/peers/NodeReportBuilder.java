@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ final class NodeReportBuilder {
     HostOwnershipTimestampReport ages;
     List<SiteRequestPathFault> faults;
     GoneReport gone;
+ Optional<NodeExposure> exposure;
     List<String> addresses;
     Set<String> interfaces;
     Optional<HolderReport> holders;
@@ -59,6 +61,7 @@ final class NodeReportBuilder {
         ages = original.ages();
         faults = original.faults();
         gone = original.gone();
+ exposure = original.exposure();
         addresses = original.addresses();
         interfaces = original.interfaces();
         holders = original.holders();
@@ -96,6 +99,6 @@ final class NodeReportBuilder {
                 copy.holders,
                 copy.receivers,
                 copy.containerNames,
-                copy.ejected);
+                copy.ejected, copy.exposure);
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -87,7 +88,7 @@ public record NodeReportJson(
         Optional<RouteHolderElectionReportJson> holders,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected, Optional<NodeExposure> exposure)
         implements JsonRecord {
     /** The path at which peers poll the report. */
     public static final String PATH = "/api/v1/local";
@@ -214,7 +215,7 @@ public record NodeReportJson(
                 report.holders().map(RouteHolderElectionReportJson::of),
                 report.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
                 Runs.of(report.containerNames()),
-                report.ejected().stream().sorted().toList());
+                report.ejected().stream().sorted().toList(), report.exposure());
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -306,7 +307,7 @@ public record NodeReportJson(
                 holders.map(RouteHolderElectionReportJson::toReport),
                 receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
                 Runs.toContainers(runs),
-                Set.copyOf(ejected));
+                Set.copyOf(ejected), exposure);
     }
 
     private static String printable(String text) {

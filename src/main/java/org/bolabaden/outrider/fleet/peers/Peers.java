@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Collection;
@@ -297,6 +298,8 @@ public final class Peers implements PeerDrainSupplier {
         byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> ages.put(node, report.ages())));
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
         byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> gone.put(node, report.gone())));
+        Map<NodeName, Optional<NodeExposure>> exposures = new LinkedHashMap<>();
+        byNode.forEach((node, peer) -> peer.lastReport().ifPresent(report -> exposures.put(node, report.exposure())));
         return new LatestPeerReports(
                         routesByNode(),
                         containers(),
@@ -308,7 +311,7 @@ public final class Peers implements PeerDrainSupplier {
                                         && peer.relay().isEmpty())
                                 .map(Peer::node)
                                 .collect(Collectors.toSet()))
-                .with(holders());
+                .with(holders()).withExposures(exposures);
     }
 
     private PeerHolderReports holders() {

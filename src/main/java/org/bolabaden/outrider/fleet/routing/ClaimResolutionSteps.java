@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PrivatePassthroughNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,8 +46,7 @@ record ClaimResolutionSteps(
         FleetRoutingInput input,
         PreviousRoutingState previous,
         Configuration configured,
-        ConfiguredNodes nodes,
-        RoutingStepCache steps) {
+        ConfiguredNodes nodes, FleetExposure exposure, RoutingStepCache steps) {
 
     private record PassthroughServices(List<PassthroughService> services) {}
 
@@ -93,12 +95,12 @@ record ClaimResolutionSteps(
                         choices,
                         FleetWideRoutes.of(owners.routes(), owners.ownership(), registry),
                         last));
-        return steps.of(ConfigWithDiscoveredServices.class, List.of(services, turnApplier), () -> {
+        return steps.of(ConfigWithDiscoveredServices.class, List.of(services, turnApplier, exposure), () -> {
             DiscoveredServicesMergeResult shared = turnApplier.addTo(
                     DiscoveredServicesMergeResult.of(configured.settings(), registry, mergeInput, choices, services),
                     labelled.names());
             return ConfigWithDiscoveredServices.of(
-                    labelled.configured(), mergeInput, choices, shared, previous.state, input.now());
+                    labelled.configured(), mergeInput, choices, new PrivateSiteApplier(exposure, choices).addTo(shared), previous.state, input.now());
         });
     }
 
@@ -124,7 +126,7 @@ record ClaimResolutionSteps(
         Set<String> former = input.peers().formerNodes();
         return steps.of(
                 PassthroughRouting.class,
-                List.of(classifier, rules, dated, all, choices, input.passthrough(), outages, former),
+                List.of(classifier, rules, dated, all, choices, input.passthrough(), outages, former, exposure),
                 () -> {
                     PassthroughReport ranked = dated.orElse(PassthroughReport.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
@@ -146,7 +148,7 @@ record ClaimResolutionSteps(
                             ownClassifier,
                             ranked,
                             TlsPassthroughDiscoveryAdapter.peers(all, choices, outages)
-                                    .closedTo(former),
+                                    .closedTo(former).with(new PrivatePassthroughNames(exposure, rules)),
                             input.passthrough(),
                             input.now());
                 });

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  *       steps read.
  *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderState}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
- *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
+ *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's. Those of private nodes are
+ *       kept from the internet ({@link PrivateSiteApplier}).
  *   <li>The names that cannot end their TLS here are passed through.
  *   <li>The names whose container or node is gone are judged: down, replaced, removed or forgotten.
  *   <li>The table of names, and the small files for the proxies, follow from all that
@@ -102,15 +104,9 @@ public final class FleetRoutingCalculator {
 
     /** Decides from the present input, and from what the last decision has left. */
     public static RoutingDecision decide(FleetRoutingInput input, PreviousRoutingState previous) {
-        NodeSettings settings = input.configured().settings();
-        if (settings.discovery().isEmpty()) {
-            RequestedNames names =
-                    RequestedNames.of(RequestedNames.written(input.configured().registry()));
-            PlannedRouting planned = new PlannedRouting(
-                    names, List.of(), List.of(), ProxyFilePlanner.none(settings), false, false, GoneServices.NONE);
-            return new RoutingDecision(
-                    input.configured(), planned, LocalRoutingReport.NONE, Optional.empty(), previous);
-        }
+        if (input.configured().settings().discovery().isEmpty()) {
+ return RoutingWithoutDiscovery.decide(input, previous);
+ }
         FormerPools pools = previous.formerPools.after(
                 previous.routes,
                 ConfiguredNodes.of(input.configured()).self(),
@@ -148,7 +144,8 @@ public final class FleetRoutingCalculator {
         FleetRouteClaims claims = claims(choices, ranked.all());
         HolderState holderState = holders(choices, claims, ranked.ranks(), nodes, notes);
         HolderOutcome holderOutcome = holderState.holders();
-        ClaimResolutionSteps resolution = new ClaimResolutionSteps(input, previous, configured, configuredNodes, steps);
+        FleetExposure exposure = exposure(choices, claims);
+ ClaimResolutionSteps resolution = new ClaimResolutionSteps(input, previous, configured, configuredNodes, exposure, steps);
         HostNameOwners owners = resolution.owners(choices, claims, nodes, notes, holderOutcome);
         HolderState holders = holderState.promoting(owners.inheritedRanks(configuredNodes.self()));
         ServicesFromOutriderLabels labelled = resolution.labelled(ranked.all(), owners, holderOutcome, notes);
@@ -163,7 +160,7 @@ public final class FleetRoutingCalculator {
         GoneServicesResult gone =
                 resolution.gone(claims, discovered, owners, labelled, passthroughServices, notes, holderOutcome);
         RoutingDecisionAssembler assembler = new RoutingDecisionAssembler(input, configured, configuredNodes, steps);
-        LocalRoutingReport report = assembler.report(own, passthrough, gone.notes(), holders.report());
+        LocalRoutingReport report = assembler.report(own, passthrough, gone.notes(), holders.report(), exposure);
         UndeclaredPoolWarnings.Present served = steps.of(
                 UndeclaredPoolWarnings.Present.class,
                 List.of(discovered, labelled, gone.notes()),
@@ -171,7 +168,7 @@ public final class FleetRoutingCalculator {
         UndeclaredPoolWarnings pools =
                 steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
         SavedRouting saved = assembler.saved(
-                holders.stored(), ranked.all(), report, labelled, labels, pools, formerPools, gone.notes());
+                holders.stored(), ranked.all(), report, labelled, labels, pools, formerPools, gone.notes(), exposure);
         PlannedRouting planned = new PlannedRouting(
                 assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
                 passthroughServices,
@@ -192,10 +189,10 @@ public final class FleetRoutingCalculator {
                 Optional.of(discovered),
                 steps.kept(),
                 previous.gone.after(gone, configuredNodes, now),
-                holders);
+                holders, exposure.byNode());
         DiscoveryRoutingResult details = new DiscoveryRoutingResult(
                 input, discovered, labelled, served, passthrough, challenges, gone.own(), saved, next);
-        return new RoutingDecision(discovered.running(), planned, report, Optional.of(details), next);
+        return new RoutingDecision(discovered.running(), planned, report, Optional.of(details), next, assembler.closed(exposure, claims, choices));
     }
 
     private NodeMoves moves(ReportedRoutes routes) {
@@ -229,6 +226,14 @@ public final class FleetRoutingCalculator {
                 FleetRouteClaims.class,
                 List.of(choices.routesByNode(), routes.containers()),
                 () -> FleetRouteClaims.of(choices.routesByNode(), routes.containers()));
+    }
+
+    private FleetExposure exposure(HopChoices choices, FleetRouteClaims claims) {
+        List<Object> own = List.of(input.own().publicAddresses(), input.own().docker().map(LocalPublishedServices::running));
+        return steps.of(
+                FleetExposure.class,
+                List.of(input.configured(), configuredNodes, own, input.peers().exposures(), previous.exposures, choices.nodes(), claims),
+                () -> new ExposureCollector(input, configuredNodes, previous.exposures).of(choices.nodes(), claims));
     }
 
     private HolderState holders(

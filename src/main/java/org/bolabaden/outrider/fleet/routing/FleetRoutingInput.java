@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import java.net.InetAddress;
+import java.util.List;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +58,7 @@ public record FleetRoutingInput(
                 own.caCertificates,
                 own.caCertificatesCopied,
                 own.relayPort,
-                own.filtered);
+                own.filtered, own.publicAddresses);
         return new FleetRoutingInput(
                 configured, changed, peers, connectivity, passthrough, drains, now, recovering, checked);
     }
@@ -71,6 +73,7 @@ public record FleetRoutingInput(
      * @param caCertificatesCopied false while HAProxy's copy of these certificates cannot be written
      * @param relayPort the port at which this node answers the other nodes' HTTP-01 challenges; empty if it does not
      * @param filtered whether Traefik is behind the installer's Docker filter, which keeps refused containers from it
+     * @param publicAddresses the public IPv4 addresses of its interfaces; empty if these were not read
      */
     public record OwnNode(
             Optional<TraefikPollResult> traefik,
@@ -79,7 +82,7 @@ public record FleetRoutingInput(
             String caCertificates,
             boolean caCertificatesCopied,
             OptionalInt relayPort,
-            boolean filtered) {
+            boolean filtered, Optional<List<InetAddress>> publicAddresses) {
 
         /** Creates the input of a node whose Traefik reads Docker directly. */
         public OwnNode(
@@ -89,7 +92,7 @@ public record FleetRoutingInput(
                 String caCertificates,
                 boolean caCertificatesCopied,
                 OptionalInt relayPort) {
-            this(traefik, docker, freePorts, caCertificates, caCertificatesCopied, relayPort, false);
+            this(traefik, docker, freePorts, caCertificates, caCertificatesCopied, relayPort, false, Optional.empty());
         }
 
         /** Returns the input of a node on which nothing was read yet. */

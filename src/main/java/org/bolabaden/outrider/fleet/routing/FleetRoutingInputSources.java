@@ -46,7 +46,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final RoutingDecisionLoop.Inputs inputs;
     private final InstantSource clock;
     private final NodeCaCertificates caCertificates = new NodeCaCertificates();
-    private final AcmeChallengeRelay relay;
+    private final PublicInterfaceAddresses publicAddresses = new PublicInterfaceAddresses();
+ private final AcmeChallengeRelay relay;
 
     final SettingsFromHaproxyConfig fromOutput;
     final Optional<DockerFilter> filter;
@@ -182,7 +183,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 caCertificates.text(configured.settings()),
                 inputs.caCopyFault().get().isEmpty(),
                 relayPort,
-                filter.isPresent());
+                filter.isPresent(), Optional.of(publicAddresses.get()));
         return new FleetRoutingInput(
                 configured,
                 own,

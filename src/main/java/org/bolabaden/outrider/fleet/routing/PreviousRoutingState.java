@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class PreviousRoutingState {
     final RoutingStepCache.Kept results;
     final GoneState gone;
     final HolderState holders;
+ final Map<NodeName, NodeExposure> exposures;
 
     PreviousRoutingState(
             RouterLabelSettings labels,
@@ -45,7 +48,7 @@ public final class PreviousRoutingState {
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
             GoneState gone,
-            HolderState holders) {
+            HolderState holders, Map<NodeName, NodeExposure> exposures) {
         this.labels = labels;
         this.own = own;
         this.routes = routes;
@@ -58,6 +61,7 @@ public final class PreviousRoutingState {
         this.results = results;
         this.gone = gone;
         this.holders = holders;
+ this.exposures = exposures;
     }
 
     /**
@@ -81,11 +85,15 @@ public final class PreviousRoutingState {
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
                 GoneState.restored(saved.gone()),
-                HolderState.restored(saved, nodes.self()));
+                HolderState.restored(saved, nodes.self()), saved.owners().exposures());
     }
 
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
     public PreviousRoutingState withoutResults() {
+        return with(RoutingStepCache.Kept.NONE);
+    }
+
+    PreviousRoutingState with(RoutingStepCache.Kept kept) {
         return new PreviousRoutingState(
                 labels,
                 own,
@@ -95,10 +103,8 @@ public final class PreviousRoutingState {
                 pools,
                 formerPools,
                 faults,
-                state,
-                RoutingStepCache.Kept.NONE,
-                gone,
-                holders);
+                state, kept,
+                gone, holders, exposures);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -132,6 +138,6 @@ public final class PreviousRoutingState {
                 state,
                 results,
                 gone.forgetting(names, now),
-                holders.forgetting(places));
+                holders.forgetting(places), exposures);
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -20,13 +21,14 @@ import org.bolabaden.outrider.plan.Planner;
  * @param planned what the plan takes besides these services
  * @param report what this node tells its peers
  * @param discovered the details; empty if discovery is off
+ * @param closed the sites that public nodes keep from the internet by default
  */
 public record RoutingDecision(
         Configuration running,
         PlannedRouting planned,
         LocalRoutingReport report,
         Optional<DiscoveryRoutingResult> discovered,
-        PreviousRoutingState previous) {
+        PreviousRoutingState previous, List<ClosedByDefault> closed) {
 
     Optional<ConfigWithDiscoveredServices> state() {
         return discovered.map(DiscoveryRoutingResult::state);

@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.fleet.routing;
 
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,23 +62,25 @@ record RoutingDecisionAssembler(
 
     private record Awaited(boolean any) {}
 
+ private record Closed(List<ClosedByDefault> all) {}
+
     private record LabelFaults(List<SiteRequestPathFault> all) {}
 
     LocalRoutingReport report(
-            LocalRouteClaims own, PassthroughRouting passthrough, GoneNotes gone, HolderReport holders) {
+            LocalRouteClaims own, PassthroughRouting passthrough, GoneNotes gone, HolderReport holders, FleetExposure exposure) {
 
         // The peers keep this node's last routes meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeRoutes> routes =
                 input.recovering() ? Optional.empty() : own.traefik().nodeRoutes();
         return steps.of(
                 LocalRoutingReport.class,
-                List.of(routes, passthrough.report(), own.containers(), own.begun(), nodes, gone, holders),
+                List.of(routes, passthrough.report(), own.containers(), own.begun(), nodes, gone, holders, exposure),
                 () -> new LocalRoutingReport(
                         routes.map(nodeRoutes -> nodeRoutes.with(passthrough.report())),
                         own.containers(),
                         HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), nodes.self()),
                         gone.report(nodes.self()),
-                        holders));
+                        holders, exposure.own()));
     }
 
     SavedRouting saved(
@@ -86,12 +91,12 @@ record RoutingDecisionAssembler(
             RouterLabelSettings labels,
             UndeclaredPoolWarnings pools,
             FormerPools formerPools,
-            GoneNotes gone) {
+            GoneNotes gone, FleetExposure exposure) {
         OwnersFile owners = new OwnersFile(
                 Optional.of(nodes.self()),
                 input.connectivity().dead(),
                 pools.reportedAt(),
-                Optional.of(formerPools.ids()));
+                Optional.of(formerPools.ids()), exposure.byNode());
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
         report.routes().ifPresent(own -> routes.put(nodes.self(), own));
         return new SavedRouting(routes, labelled.known(), owners, gone, labels.settings(), holders);
@@ -156,6 +161,11 @@ record RoutingDecisionAssembler(
                         .challenges(challenges, relayPort)
                         .passthrough(passthrough)
                         .with(NodeCaCertificates.desiredCopy(configured.settings(), moves.hops(), caCertificates)));
+    }
+
+    List<ClosedByDefault> closed(FleetExposure exposure, FleetRouteClaims claims, HopChoices choices) {
+        PrivateSiteNotes notes = new PrivateSiteNotes(exposure, configured.registry(), claims, choices.routesByNode());
+        return steps.of(Closed.class, List.of(notes), () -> new Closed(notes.all())).all();
     }
 
     boolean awaitsNodes(NodeMoves moves) {

@@ -327,7 +327,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         RoutingDecision last = routing.get();
         return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
-                        secondContainers(last.running(), now),
+                        secondContainers(last.running(), now), last.closed().stream().map(closed -> closed.note(now)),
                         last.planned().passthrough().stream()
                                 .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
                 .flatMap(Function.identity())

@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.report.overview;
 
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.config.registry.Service;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -200,17 +203,28 @@ public final class RequestPathTracer {
                 || state.proxyObservations()
                         .routed()
                         .contains(destination.service().name().value())) {
-            return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request");
+            return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request" + clients(destination.service()));
         }
         if (way.filter(seen -> seen.result().passes() || seen.result() == PathObservation.Result.ERRORS)
                 .isPresent()) {
-            return StepResult.passed(RequestPathStep.ROUTER, "the proxy on " + self + " takes the request");
+            return StepResult.passed(RequestPathStep.ROUTER, "the proxy on " + self + " takes the request" + clients(destination.service()));
         }
         return StepResult.unknown(
                 RequestPathStep.ROUTER,
                 destination.serving()
                         ? "Outrider has not read Traefik's router for the name"
                         : "not tested, because no backend is serving");
+    }
+
+    private String clients(Service service) {
+        if (!service.site().access().allowed().containsAll(AddressRange.PRIVATE)) {
+            return "";
+        }
+        return ", only from private clients"
+                + (FleetExposure.isPrivateName(host)
+                        ? ": the name is private"
+                        : ": its copy is on a private node. To publish it, write 'public: true' into that node's watcher.yaml,"
+                                + " or give the container the label 'outrider.public: true'");
     }
 
     private StepResult hop(RequestPathDestination destination, Backend backend) {

@@ -244,7 +244,7 @@ public record Stages(
                 peers.fleet());
         return report.withRoutes(own.routes(), own.containers(), deadProxies())
                 .withAges(own.ages())
-                .withGone(own.gone())
+                .withGone(own.gone()).withExposure(own.exposure())
                 .withHolders(own.holders())
                 .at(frontDoor.ownAddresses())
                 .withHealthyRoutes(discovery.healthyRoutes().routes())

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 
 /**
  * Tells the user which address to take out of the DNS records that he keeps, while a node serves no clients. Pure.

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.dns;
 
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;

@@ -177,7 +177,7 @@ public final class Renderings {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(), Optional.empty());
         Map<ServiceName, ServicePlan> plans = new LinkedHashMap<>();
         services.forEach(service -> plans.put(
                 service.name(),

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.endtoend.stories;
 
+import org.bolabaden.outrider.endtoend.rig.Source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -132,8 +133,9 @@ class HopRemediesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"nas.home.arpa", "printer.office.internal"})
-    void itNamesAPrivateNameThatAPublicNodeWouldServe(String host) {
-        assertLine(atOwner, host);
+    void anotherNodeGivesAPrivateNameOnlyToPrivateClients(String host) {
+        fleet.client(Source.LAN).awaitStatus(200, fleet.node(2), "http://" + host + "/");
+        fleet.client(Source.STRANGER).awaitStatus(403, fleet.node(2), "http://" + host + "/");
     }
 
     @Test

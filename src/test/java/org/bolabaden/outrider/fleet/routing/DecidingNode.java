@@ -137,7 +137,7 @@ final class DecidingNode {
                         report.containers(),
                         HostOwnershipTimestampReportJson.read(ages),
                         GoneReportJson.of(report.gone()).toReport(),
-                        RouteHolderElectionReportJson.of(report.holders()).toReport()));
+                        RouteHolderElectionReportJson.of(report.holders()).toReport(), report.exposure()));
         return this;
     }
 
@@ -165,8 +165,7 @@ final class DecidingNode {
                         .with(new PeerHolderReports(
                                 part(reported -> Optional.of(reported.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
-                                Set.of())),
-                new FleetRoutingInput.Connectivity(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, dead),
+                                Set.of())).withExposures(part(LocalRoutingReport::exposure)), new FleetRoutingInput.Connectivity(HopProbeSnapshot.NOTHING, NodeLinkReport.WHOLE, dead),
                 PassthroughObservedState.NONE,
                 Drains.NONE,
                 now);

@@ -57,7 +57,7 @@ public final class SimulatedDecisions {
     /** Returns what a node has before its first decision. */
     public static RoutingDecision undecided(Configuration configured, PreviousRoutingState previous) {
         return new RoutingDecision(
-                configured, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), previous);
+                configured, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), previous, List.of());
     }
 
     /** Returns the events for what has changed between two decisions. */

@@ -231,7 +231,7 @@ class OwnDataHoldersTest {
             host.saved = new SavedRouting(
                     saved.routes(),
                     saved.containers(),
-                    new OwnersFile(owners.self(), owners.dead(), owners.pools(), Optional.empty()),
+                    new OwnersFile(owners.self(), owners.dead(), owners.pools(), Optional.empty(), owners.exposures()),
                     saved.gone(),
                     saved.labels(),
                     saved.holders());

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
-import org.bolabaden.outrider.apply.dns.PublicAddressClassifier;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 import org.bolabaden.outrider.apply.dns.PublicIpQuorum;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;

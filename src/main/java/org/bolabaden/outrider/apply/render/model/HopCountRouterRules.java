@@ -33,6 +33,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param peers the addresses of the other nodes
  * @param marks the marks of the nodes' requests
  * @param inTurn the mark of the node whose copy has the turn, while this node's copy stands by for it
+ * @param privateClients the address ranges to which this node limits the route; empty if it is for all clients
  */
 @RegisterForReflection
 public record HopCountRouterRules(
@@ -43,10 +44,14 @@ public record HopCountRouterRules(
         Optional<HopRouterSettings.Guard> guard,
         List<String> peers,
         HopSecrets marks,
-        Optional<HopSecret> inTurn) {
+        Optional<HopSecret> inTurn, List<String> privateClients) {
     static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
     static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
+
+    // Traefik keeps X-Forwarded-For only from a proxy that it trusts, and the others from any.
+    private static final String PROXIED = any(Stream.of("X-Forwarded-For", "Forwarded", "Cf-Connecting-Ip", HopHeaders.NODE)
+            .map(name -> "HeaderRegexp(`" + name + "`, `.`)"));
 
     public HopCountRouterRules {
         except = List.copyOf(except);
@@ -56,13 +61,25 @@ public record HopCountRouterRules(
 
     /** The rule for requests that come from clients, or whose hops were counted for another host. */
     public String first() {
-        return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")";
+        return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")" + unproxied();
     }
 
     /** The rule for requests that another node sent here because it believed that this node has the container. */
     public String second() {
         return "(" + taken() + ") && " + ONCE + " && " + counted() + (terms.matter() ? " && " + accepted(terms) : "")
-                + handedOver().map(sender -> " && !" + sender).orElse("");
+                + handedOver().map(sender -> " && !" + sender).orElse("") + unproxied();
+    }
+
+    /**
+     * The rule for the requests of a private site whose source is a proxy, a tunnel or a hop by headers. That address
+     * is private whoever the client is, so they are refused. Empty for a site that is for all clients.
+     */
+    public String proxied() {
+        return privateClients.isEmpty() ? "" : "(" + taken() + ") && " + PROXIED + " && !(" + TWICE + " && " + counted() + ")";
+    }
+
+    private String unproxied() {
+        return privateClients.isEmpty() ? "" : " && !" + PROXIED;
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
@@ -88,7 +89,7 @@ public record HopRouter(
                 rules.guard(),
                 rules.peers(),
                 rules.marks(),
-                rules.inTurn());
+                rules.inTurn(), rules.privateClients());
         return new HopRouter(
                 otherName,
                 other,
@@ -116,14 +117,18 @@ public record HopRouter(
         return rules.taken();
     }
 
-    /** The owner's list of allowed address ranges, if this node has to enforce it before the hop; otherwise empty. */
+    /** The address ranges that this node admits before the hop: the owner's, or the private ones. Empty admits all. */
     public List<String> allowed() {
+        return AddressRange.narrowed(allowedByOwner(), rules.privateClients());
+    }
+
+    private List<String> allowedByOwner() {
         return to.isEmpty() ? rules.terms().allowed() : List.of();
     }
 
     /** The header value that tells the next node how the client's address was handled; empty if none is sent. */
     public String list() {
-        return to.isEmpty() ? HopHeaders.list(allowed()) : HopHeaders.OF_CLIENT;
+        return to.isEmpty() ? HopHeaders.list(allowedByOwner()) : HopHeaders.OF_CLIENT;
     }
 
     /**
@@ -179,13 +184,13 @@ public record HopRouter(
     }
 
     public String second() {
-        return "(" + rule() + ") && " + HopCountRouterRules.ONCE + (allowed().isEmpty() ? "" : " && " + by(list()));
+        return "(" + rule() + ") && " + HopCountRouterRules.ONCE + (allowedByOwner().isEmpty() ? "" : " && " + by(list()));
     }
 
     public String last() {
         String unlisted =
                 "(" + HopCountRouterRules.TWICE + " || (" + HopCountRouterRules.ONCE + " && !" + by(list()) + "))";
-        return "(" + rule() + ") && " + (allowed().isEmpty() ? HopCountRouterRules.TWICE : unlisted);
+        return "(" + rule() + ") && " + (allowedByOwner().isEmpty() ? HopCountRouterRules.TWICE : unlisted);
     }
 
     public String unlisted() {

@@ -128,7 +128,7 @@ final class HopRouterFactory {
      */
     private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
         return route.rule().equals("Host(`" + route.host() + "`)")
-                && !router.requirements().matter()
+                && !router.requirements().matter() && !plan.service().site().isProtected()
                 && router.guard().isEmpty()
                 && router.except().isEmpty()
                 && !route.sticky()
@@ -210,7 +210,7 @@ final class HopRouterFactory {
                         router.guard(),
                         hopConfig.peers(),
                         hopConfig.secrets(),
-                        raised ? inTurn(plan, others) : Optional.empty()),
+                        raised ? inTurn(plan, others) : Optional.empty(), plan.service().site().access().allowed()),
                 raised ? router.above().orElse(router.priority()) : router.priority(),
                 router.priority(),
                 entryPoint.entryPoint(),

@@ -16,7 +16,7 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
     private static final List<String> DNS_ADDRESS = List.of("dns", "address");
     private static final List<List<String>> OWN_KEYS = Stream.of(
                     "node",
-                    "source",
+                    "public", "source",
                     "state_dir",
                     "api listen",
                     "api tls",

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry.routes;
 
+import java.util.function.Predicate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,12 @@ public record DiscoveredRoute(
         HostName.requireValid(askedName);
         routers = List.copyOf(routers);
         apart = List.copyOf(apart);
+    }
+
+    /** Returns the route without the other owners than these. */
+    public DiscoveredRoute only(Predicate<NodeName> owners) {
+        List<HopRouterSettings> left = routers.stream().map(one -> one.only(owners)).toList();
+        return new DiscoveredRoute(router, rule, host, askedName, path, auth, http2, sticky, left, here, since, apart, copyPolicy, secret);
     }
 
     /** Returns a URL at which a client reaches the route. */

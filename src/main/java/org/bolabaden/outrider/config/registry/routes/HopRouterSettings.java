@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry.routes;
 
+import java.util.function.Predicate;
 import java.net.URI;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -56,6 +57,13 @@ public record HopRouterSettings(
         withheld = List.copyOf(withheld);
         except = List.copyOf(except);
         edges = Collections.unmodifiableMap(new LinkedHashMap<>(edges));
+    }
+
+    HopRouterSettings only(Predicate<NodeName> owners) {
+        Map<NodeName, URI> left = new LinkedHashMap<>(edges);
+        left.keySet().removeIf(owners.negate());
+        HopKind kind = left.isEmpty() ? HopKind.HEADERS : hopKind;
+        return new HopRouterSettings(scheme, priority, above, except, tlsOptions, requirements, guard, left, kind, withheld);
     }
 
     /** How a request gets from this node's Traefik to the owner's. */

@@ -35,6 +35,7 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * @param statusPage the public status page; empty if there is none
  * @param certificates where the fleet's certificates come from; empty if this node does not share certificates
  * @param heartbeat the outside monitor that this node calls; empty if there is none
+ * @param declaredPublic whether the owner calls this node public; empty if its addresses decide
  */
 public record NodeSettings(
         NodeName node,
@@ -55,7 +56,7 @@ public record NodeSettings(
         Optional<DiscoverySettings> discovery,
         Optional<StatusPageSettings> statusPage,
         Optional<CertificateSettings> certificates,
-        Optional<HeartbeatSettings> heartbeat) {
+        Optional<HeartbeatSettings> heartbeat, Optional<Boolean> declaredPublic) {
     public static final Path USUAL_STATE_DIR = Path.of("/var/lib/outrider");
 
     public NodeSettings {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry.values;
 
+import java.util.stream.Stream;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,22 @@ public record AddressRange(InetAddress first, int bits) {
     /** Returns whether one of the ranges, given as text, contains the address. */
     public static boolean areWith(InetAddress address, List<String> ranges) {
         return ranges.stream().flatMap(range -> parse(range).stream()).anyMatch(range -> range.has(address));
+    }
+
+    /**
+     * Returns the IP allowlist that admits the clients which both lists admit. An empty list admits all, so lists
+     * without a common address give one that no client has.
+     */
+    public static List<String> narrowed(List<String> one, List<String> other) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return one.isEmpty() ? other : one;
+        }
+        List<String> both = Stream.concat(within(one, other), within(other, one)).distinct().toList();
+        return both.isEmpty() ? List.of("0.0.0.0/32") : both;
+    }
+
+    private static Stream<String> within(List<String> ranges, List<String> outer) {
+        return ranges.stream().filter(text -> parse(text).filter(range -> range.isWithin(outer)).isPresent());
     }
 
     /** Returns whether one of the ranges, given as text, contains this whole range. */

@@ -22,12 +22,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param hasResolver true if it gets certificates for the names of other nodes
  */
 public record TraefikHopRemedies(HopSensitiveSettings settings, boolean tlsChallenge, boolean hasResolver) {
-    // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
-    private static final Pattern PRIVATE_NAME =
-            Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
-
     /** Returns one line for each remedy. A node without peers gets none. */
-    public List<String> lines(HopChoices hops, DiscoveryRules rules) {
+    public List<String> lines(HopChoices hops) {
         if (hops.nodes().peers().isEmpty()) {
             return List.of();
         }
@@ -35,8 +31,7 @@ public record TraefikHopRemedies(HopSensitiveSettings settings, boolean tlsChall
                         certificates(),
                         new ClientIpRemedies(hops).lines(settings),
                         uploads(hops),
-                        encodedCharacters(hops),
-                        privateNames(hops, rules))
+                        encodedCharacters(hops))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -96,23 +91,5 @@ public record TraefikHopRemedies(HopSensitiveSettings settings, boolean tlsChall
                                                     + ".http.encodedCharacters." + key + "=true")
                                             .collect(Collectors.joining(" ")));
                 });
-    }
-
-    /**
-     * Warns of private names on every node: the owner may never have needed authentication, and it is the public node
-     * that exposes the name.
-     */
-    private static Stream<String> privateNames(HopChoices hops, DiscoveryRules rules) {
-        return hops.routesByNode().values().stream()
-                .flatMap(routes -> routes.routes().stream())
-                .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
-                .map(NodeRoute::host)
-                .map(ClaimedHost::text)
-                .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
-                .distinct()
-                .map(host -> host
-                        + " is a private name, and every node serves it, even to the internet"
-                        + " if the node is public: write discovery: {names: [\"!" + host
-                        + "\"]} into services.yaml, or list it there without ! if that is intended");
     }
 }

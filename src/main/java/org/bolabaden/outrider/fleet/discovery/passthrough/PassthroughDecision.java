@@ -40,7 +40,7 @@ record PassthroughDecision(
         List<PassthroughOwner> copyPolicy = all.stream()
                 .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.route()))
                 .toList();
-        return new PassthroughDecision(name, own, copyPolicy, classifier, peers);
+        return new PassthroughDecision(name, own, peers.privateNames().usable(own, copyPolicy), classifier, peers);
     }
 
     /**

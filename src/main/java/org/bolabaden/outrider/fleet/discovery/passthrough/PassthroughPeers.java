@@ -27,7 +27,7 @@ public record PassthroughPeers(
         List<String> addresses,
         UnavailablePassthroughCopies unavailable,
         List<String> former,
-        OneAtATimeRelays relays) {
+        OneAtATimeRelays relays, PrivatePassthroughNames privateNames) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
@@ -37,7 +37,7 @@ public record PassthroughPeers(
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
             UnavailablePassthroughCopies unavailable) {
-        this(self, nodes, byNode, refused, addresses, unavailable, List.of(), OneAtATimeRelays.NONE);
+        this(self, nodes, byNode, refused, addresses, unavailable, List.of(), OneAtATimeRelays.NONE, PrivatePassthroughNames.unreported(self));
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -49,13 +49,17 @@ public record PassthroughPeers(
                 refused,
                 addresses,
                 unavailable,
-                removed.stream().sorted().toList(),
-                relays);
+                removed.stream().sorted().toList(), relays, privateNames);
     }
 
     /** Returns this fleet as a node with those relays sees it. */
     public PassthroughPeers with(OneAtATimeRelays own) {
-        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, own);
+        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, own, privateNames);
+    }
+
+    /** Returns this fleet with what its nodes keep private. */
+    public PassthroughPeers with(PrivatePassthroughNames names) {
+        return new PassthroughPeers(self, nodes, byNode, refused, addresses, unavailable, former, relays, names);
     }
 
     /**

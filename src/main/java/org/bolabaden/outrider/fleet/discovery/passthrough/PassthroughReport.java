@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -95,5 +96,10 @@ public final class PassthroughReport {
     @Override
     public String toString() {
         return claims + " " + stopped + " " + leases;
+    }
+
+    /** Returns the nodes that may pass the name through to this one. */
+    public Stream<NodeName> passedOnBy(PassthroughName name) {
+        return leases.granted().stream().filter(lease -> lease.name().equals(name)).map(PassthroughLease::node);
     }
 }

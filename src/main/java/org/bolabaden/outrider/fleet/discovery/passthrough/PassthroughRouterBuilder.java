@@ -82,7 +82,7 @@ record PassthroughRouterBuilder(
                 route.rule(),
                 priority,
                 entryPoint.name(),
-                target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address));
+                target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address), target().map(decision.peers().privateNames()::allowedTo).orElse(List.of()));
     }
 
     /**

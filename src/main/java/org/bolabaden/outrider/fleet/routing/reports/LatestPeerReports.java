@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
  * @param removed true if the fleet has removed this node, which then serves only its own containers
  * @param formerNodes the addresses of removed nodes whose Traefik may still pass connections here
  * @param holders what each says about holders
+ * @param exposures what each says about being public
  */
 public record LatestPeerReports(
         Map<NodeName, Optional<NodeRoutes>> routesByNode,
@@ -30,7 +32,7 @@ public record LatestPeerReports(
         Set<NodeName> unanswered,
         boolean removed,
         Set<String> formerNodes,
-        PeerHolderReports holders) {
+        PeerHolderReports holders, Map<NodeName, Optional<NodeExposure>> exposures) {
 
     /** The reports before any peer has answered. */
     public static final LatestPeerReports NONE =
@@ -43,16 +45,21 @@ public record LatestPeerReports(
             Map<NodeName, HostOwnershipTimestampReport> ages,
             Map<NodeName, GoneReport> gone,
             Set<NodeName> unanswered) {
-        this(routesByNode, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
+        this(routesByNode, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE, Map.of());
     }
 
     /** Returns these reports with what is known of removals. */
     public LatestPeerReports within(boolean out, Set<String> former) {
-        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, out, former, holders);
+        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, out, former, holders, exposures);
     }
 
     /** Returns these reports with what the peers say about holders. */
     public LatestPeerReports with(PeerHolderReports reports) {
-        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, removed, formerNodes, reports);
+        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, removed, formerNodes, reports, exposures);
+    }
+
+    /** Returns these reports with what the peers say about being public. */
+    public LatestPeerReports withExposures(Map<NodeName, Optional<NodeExposure>> reported) {
+        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, removed, formerNodes, holders, reported);
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
@@ -12,20 +13,26 @@ import org.bolabaden.outrider.fleet.holders.HolderReport;
  *
  * @param routes its routes and passthrough names; empty if discovery is off, or its Traefik was never read
  * @param containers its containers with Outrider's own labels
+ * @param exposure whether it and its sites are public
  */
 public record LocalRoutingReport(
         Optional<NodeRoutes> routes,
         List<PublishedPortService> containers,
         HostOwnershipTimestampReport ages,
         GoneReport gone,
-        HolderReport holders) {
+        HolderReport holders, Optional<NodeExposure> exposure) {
 
     public static final LocalRoutingReport NONE =
             new LocalRoutingReport(Optional.empty(), List.of(), HostOwnershipTimestampReport.NONE);
 
+    /** Returns the report of a node without discovery. */
+    public static LocalRoutingReport of(Optional<NodeExposure> exposure) {
+        return new LocalRoutingReport(NONE.routes, NONE.containers, NONE.ages, NONE.gone, NONE.holders, exposure);
+    }
+
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(
             Optional<NodeRoutes> routes, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
-        this(routes, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
+        this(routes, containers, ages, GoneReport.NONE, HolderReport.EMPTY, Optional.empty());
     }
 }

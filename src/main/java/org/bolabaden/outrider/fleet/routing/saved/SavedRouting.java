@@ -38,7 +38,7 @@ public record SavedRouting(
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
-            new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of())),
+            new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of()), Map.of()),
             GoneNotes.EMPTY,
             Map.of(),
             StoredHolders.UNSAVED);

@@ -55,7 +55,7 @@ class TemplateModelBuilderTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(), Optional.empty());
     }
 
     private static ServerPlan server(String node, boolean local, Admin admin, int weight) {

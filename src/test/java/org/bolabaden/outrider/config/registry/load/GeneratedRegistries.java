@@ -82,7 +82,7 @@ public final class GeneratedRegistries {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(), Optional.empty());
             return Optional.of(configDirectory.registry(here));
         } catch (ConfigurationException refused) {
             return Optional.empty();

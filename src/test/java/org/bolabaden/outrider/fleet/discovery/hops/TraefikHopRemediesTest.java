@@ -64,8 +64,7 @@ class TraefikHopRemediesTest {
                                             TestRoutes.at("10.8.0.2", TestRoutes.route("cloud.example.org")),
                                             true,
                                             TestRoutes.entryPoint()),
-                                    HopProbeSnapshot.NOTHING),
-                            DiscoveryRules.ALL);
+                                    HopProbeSnapshot.NOTHING));
         }
     }
 

@@ -158,8 +158,11 @@ public final class SiteSchema {
             "Every node binds the port on all its addresses, regardless of haproxy.tcp_bind. A read pool stays"
                     + " private.");
 
+    private static final Key<Boolean> PUBLIC_SITE = ScalarSchemas.flag(
+            "public", false, "Public nodes give the backends on private nodes to all clients, and not only to private ones.");
+
     public static final List<Key<?>> OF_HTTP = List.of(
-            HOSTS,
+            HOSTS, PUBLIC_SITE,
             PATHS,
             STRIP_PATH,
             AccessControlSchema.ALLOW,
@@ -226,7 +229,7 @@ public final class SiteSchema {
                         !https.value(REQUIRED),
                         keys.get(CERTIFICATE),
                         keys.list(ACCEPT_PROXY),
-                        keys.value(PUBLIC)),
+                        keys.value(PUBLIC) || keys.value(PUBLIC_SITE)),
                 keys.value(STICKY),
                 keys.get(TIMEOUT),
                 keys.get(MAX_SESSIONS),

@@ -32,6 +32,11 @@ import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 public final class NodeSettingsSchema {
     private static final Key<String> NODE =
             Key.optional("node", ScalarSchemas.HOST, "This node's name. Default: the machine's host name.");
+    private static final Key<Boolean> PUBLIC = Key.optional(
+            "public",
+            ScalarSchemas.truth("whether the node is public"),
+            "Whether this node's sites are meant for the internet. Public nodes give a private node's sites only to"
+                    + " private clients. Default: true with a public IPv4 address, or one in `dns.address`.");
     private static final Key<Path> SOURCE =
             FilePathSchemas.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
     private static final Key<List<Template>> TEMPLATES = Key.optional(
@@ -85,7 +90,7 @@ public final class NodeSettingsSchema {
     public static final FixedKeyMappingSchema<NodeSettings> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping with this node's settings",
             List.of(
-                    NODE,
+                    NODE, PUBLIC,
                     SOURCE,
                     TEMPLATES,
                     HEALTH_CHECKS,
@@ -122,7 +127,7 @@ public final class NodeSettingsSchema {
                     mapping.get(DISCOVERY),
                     mapping.get(STATUS_PAGE),
                     mapping.get(CERTIFICATES),
-                    mapping.get(HEARTBEAT)));
+                    mapping.get(HEARTBEAT), mapping.get(PUBLIC)));
 
     private NodeSettingsSchema() {}
 

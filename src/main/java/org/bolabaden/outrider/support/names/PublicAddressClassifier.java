@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.dns;
+package org.bolabaden.outrider.support.names;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -1,0 +1,65 @@
+package org.bolabaden.outrider.cli.nodes;
+
+import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
+import java.util.List;
+import java.util.TreeMap;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.config.registry.Registry;
+import java.net.InetAddress;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
+import java.util.stream.Stream;
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
+import java.util.Set;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+/**
+ * Finds the sites of a node that public nodes would keep from the internet after an upgrade. Pure.
+ *
+ * @param exposure which nodes will be public
+ */
+record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRouting saved) {
+    /**
+     * Judges the peers by the addresses in their last reports.
+     *
+     * @param interfaces the addresses of this machine
+     * @param named the nodes that are public although their addresses do not show it
+     */
+    static SitesThatTurnPrivate of(
+            NodeSettings settings, Registry registry, SavedRouting saved, Set<InetAddress> interfaces, Map<NodeName, NodeReport> peers, List<String> named) {
+        Map<NodeName, NodeExposure> all = new TreeMap<>();
+        peers.forEach((peer, report) -> all.put(peer, exposure(hasPublicAddress(report), false)));
+        registry.nodes().keySet().stream()
+                .filter(node -> named.contains(node.value()))
+                .forEach(node -> all.put(node, exposure(true, true)));
+        NodeName self = registry.nameOf(settings.node());
+        Stream<InetAddress> own = Stream.concat(interfaces.stream(), NodeAddresses.of(settings, registry, Map.of()).own().stream());
+        all.put(self, exposure(NodeExposure.isPublic(settings, own), settings.declaredPublic().isPresent()));
+        return new SitesThatTurnPrivate(new FleetExposure(self, all, List.of()), registry, saved);
+    }
+
+    private static boolean hasPublicAddress(NodeReport report) {
+        return report.interfaces().stream().map(InetAddress::ofLiteral).anyMatch(NodeExposure::isPublicIpv4);
+    }
+
+    private static NodeExposure exposure(boolean isPublic, boolean declared) {
+        return new NodeExposure(isPublic, declared, List.of());
+    }
+
+    /** 0.7.0 refuses the key in watcher.yaml and the label, so the upgrade takes the owner's word as an option. */
+    Stream<Finding> findings() {
+        NodeName self = exposure.self();
+        Map<NodeName, NodeRoutes> routes = saved.routesFor(self);
+        PrivateSiteNotes notes = new PrivateSiteNotes(
+                exposure, registry, FleetRouteClaims.of(routes, saved.containers().services()), routes);
+        String fix = "Add '--public %s' to 'outrider upgrade' to keep them open, or '--private %s' to close them.".formatted(self, self);
+        return Stream.concat(
+                notes.ofNode(self).map(closed -> new Finding(closed.change(), fix)).stream(),
+                notes.ofFurtherPorts(self).map(Finding::of).stream());
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.List;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import java.util.Map;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+/**
+ * The decision of a node that reads no labels. Its services are those of services.yaml, with the backends on private
+ * nodes kept from the internet. Pure.
+ */
+final class RoutingWithoutDiscovery {
+    private record Restricted(Configuration running, FleetExposure exposure, List<ClosedByDefault> closed) {}
+
+    private RoutingWithoutDiscovery() {}
+
+    static RoutingDecision decide(FleetRoutingInput input, PreviousRoutingState previous) {
+        Configuration configured = input.configured();
+        RoutingStepCache steps = new RoutingStepCache(previous.results);
+        Restricted restricted = steps.after(
+                Restricted.class,
+                List.of(configured, input.own().publicAddresses(), input.peers().exposures()),
+                last -> restricted(input, last.map(Restricted::running)));
+        PlannedRouting planned = new PlannedRouting(
+                RequestedNames.of(RequestedNames.written(configured.registry())),
+                List.of(),
+                List.of(),
+                ProxyFilePlanner.none(configured.settings()),
+                false,
+                false,
+                GoneServices.NONE);
+        return new RoutingDecision(
+                restricted.running(),
+                planned,
+                LocalRoutingReport.of(restricted.exposure().own()),
+                Optional.empty(),
+                previous.with(steps.kept()),
+                restricted.closed());
+    }
+
+    private static Restricted restricted(FleetRoutingInput input, Optional<Configuration> last) {
+        Configuration configured = input.configured();
+        HopChoices hops = HopChoices.of(configured.settings(), configured.registry(), Map.of(), HopProbeSnapshot.NOTHING);
+        FleetRouteClaims none = FleetRouteClaims.of(Map.of(), Map.of());
+        FleetExposure exposure =
+                new ExposureCollector(input, ConfiguredNodes.of(configured), Map.of()).of(hops.nodes(), none);
+        Registry all = new PrivateSiteApplier(exposure, hops).addTo(configured.registry());
+        // A configuration is dated when it changes, so that a later one is recognised by its time.
+        boolean asWritten = all.equals(configured.registry())
+                && last.filter(before -> before.at().isAfter(configured.at())).isEmpty();
+        Configuration running = asWritten ? configured : new Configuration(configured.settings(), all, input.now());
+        return new Restricted(
+                running, exposure, new PrivateSiteNotes(exposure, configured.registry(), none, Map.of()).all());
+    }
+}

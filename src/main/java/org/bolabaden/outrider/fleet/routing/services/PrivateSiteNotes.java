@@ -1,0 +1,98 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import java.util.List;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import java.util.Map;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+/**
+ * Names the sites that public nodes keep from the internet although no owner has asked for that, with the line that
+ * publishes them. Pure.
+ *
+ * @param registry the registry of services.yaml
+ */
+public record PrivateSiteNotes(
+        FleetExposure exposure, Registry registry, FleetRouteClaims claims, Map<NodeName, NodeRoutes> routes) {
+    public List<ClosedByDefault> all() {
+        return exposure.byNode().keySet().stream()
+                .flatMap(node -> Stream.concat(ofNode(node).stream(), ofFurtherPorts(node).stream()))
+                .toList();
+    }
+
+    /** Returns the sites of a private node, unless its watcher.yaml calls it private. */
+    public Optional<ClosedByDefault> ofNode(NodeName node) {
+        List<String> sites = publicNodes()
+                .filter(_ -> exposure.at(node).own().filter(own -> !own.isPublic() && !own.declared()).isPresent())
+                .limit(1)
+                .flatMap(entry -> Stream.concat(labelled(node), listed(node))
+                        .filter(host -> !FleetExposure.isPrivateName(host) && entry.withholds(node, host)))
+                .distinct()
+                .sorted()
+                .toList();
+        return sites.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ClosedByDefault(
+                        node.value(),
+                        "Public nodes give " + String.join(", ", sites) + " on " + node + " only to private clients",
+                        node + " has no public address",
+                        "To publish them all, add 'public: true' to watcher.yaml on " + node + ". To publish one, give its"
+                                + " container the label 'outrider.public: true', or its entry in services.yaml 'public: true'."
+                                + " With 'public: false' in watcher.yaml they stay private, and this note ends."));
+    }
+
+    /** Returns the passthrough names at a node's further entry points that a public node passes on. */
+    public Optional<ClosedByDefault> ofFurtherPorts(NodeName node) {
+        List<PassthroughName> names = Stream.ofNullable(routes.get(node))
+                .map(NodeRoutes::passthrough)
+                .flatMap(report -> report.claims().stream()
+                        .filter(route -> !route.internal() && route.name().port() != PassthroughName.CLIENTS)
+                        .map(PassthroughRoute::name)
+                        .filter(name -> report.passedOnBy(name).anyMatch(entry -> isClosedAt(entry, node, name))))
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ClosedByDefault(
+                        node + " entry points",
+                        "Other nodes pass " + names.stream().map(PassthroughName::toString).collect(Collectors.joining(", "))
+                                + " on " + node + " through only for private clients",
+                        "the firewall of " + node + " may close a further entry point",
+                        "To publish them, list them in services.yaml, as in 'discovery: {names: [\"*\", "
+                                + names.stream().map(name -> '"' + name.host() + '"').distinct().collect(Collectors.joining(", "))
+                                + "]}'."));
+    }
+
+    private boolean isClosedAt(NodeName entry, NodeName owner, PassthroughName name) {
+        FleetExposure there = exposure.at(entry);
+        return !FleetExposure.isPrivateName(name.host())
+                && there.isFurtherPortClosed(owner, name.host(), registry.discovery());
+    }
+
+    private Stream<FleetExposure> publicNodes() {
+        return exposure.byNode().keySet().stream().filter(exposure::isPublic).map(exposure::at);
+    }
+
+    private Stream<String> labelled(NodeName node) {
+        return claims.all().stream()
+                .filter(claim -> claim.node().equals(node) && claim.hasHost() && claim.runs())
+                .filter(claim -> claim.sharing() == RouteClaim.Sharing.SHARED)
+                .map(claim -> claim.host().text());
+    }
+
+    private Stream<String> listed(NodeName node) {
+        return registry.services().values().stream()
+                .filter(service -> service.section() == RegistrySection.HTTP && !service.hasPublicPort())
+                .filter(service -> service.backends().stream().anyMatch(backend -> backend.node().equals(node)))
+                .flatMap(service -> service.hosts().stream().map(HostPattern::text));
+    }
+}
