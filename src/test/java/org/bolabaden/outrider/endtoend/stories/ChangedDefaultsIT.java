@@ -160,6 +160,16 @@ class ChangedDefaultsIT {
     }
 
     @Test
+    void aNodeWithoutAPublicAddressIsStoppedForTheSitesThatItsPublicPeerServes() {
+        fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
+        try {
+            assertThat(affected("")).containsPattern("lone.example.org.* on alder only to private clients.*\n.*'--public alder'");
+        } finally {
+            fleet.network().ip("alder", "addr add " + alder.publicAddress() + "/24 dev eth0");
+        }
+    }
+
+    @Test
     void aNodeThatHasTheseDefaultsIsNotStoppedByItsNextUpgrade() {
         assertThat(affected(typed("node", "defaults").strip())).isEmpty();
     }

@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import java.util.List;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+/** alder stands at home without a public address, and has joined the public nodes birch and cedar. */
+@Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PrivateNodesIT {
+    private static Fleet fleet;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static FleetNode cedar;
+    private static FleetClient stranger;
+    private static FleetClient office;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        fleet = Fleet.installed(directory, 3);
+        alder = fleet.node(1);
+        birch = fleet.node(2);
+        cedar = fleet.node(3);
+        stranger = fleet.client(Source.STRANGER);
+        office = fleet.client(Source.LAN);
+        fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
+        fleet.services("""
+                http:
+                  "*.apps.example.org": {}
+                  listed.example.org: {backends: ['alder:9000']}
+                  given.example.org: {backends: ['alder:9000'], public: true}
+                """);
+        fleet.certify("*.example.org", "*.apps.example.org");
+        runSites();
+        fleet.start();
+        stranger.awaitStatus(200, birch, Sites.url("blog"));
+    }
+
+    private static void runSites() {
+        alder.docker().run("photos", rule("photos", "Host(`photos.example.org`)"));
+        alder.docker().run("blog", rule("blog", "Host(`blog.example.org`)"), "outrider.public=true");
+        alder.docker().run("previews", rule("previews", "HostRegexp(`^.+[.]apps[.]example[.]org$`)"));
+        alder.docker()
+                .run("nas", rule("nas", "Host(`nas.home.arpa`)"), "traefik.http.routers.nas.entrypoints=web", "outrider.public=true");
+        alder.docker()
+                .run(alder.docker().container("bare", "traefik.enable=false", "outrider.http=bare.example.org:9000").publishedAt(9301));
+        PassthroughSites.publish(alder, "vault");
+        cedar.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
+        for (FleetNode node : List.of(alder, cedar)) {
+            node.docker().run("wiki", rule("wiki", "Host(`wiki.example.org`)"));
+        }
+    }
+
+    private static String rule(String router, String rule) {
+        return "traefik.http.routers." + router + ".rule=" + rule;
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://photos.example.org/", "https://a.apps.example.org/", "https://bare.example.org/", "https://listed.example.org/", "http://nas.home.arpa/"})
+    void aPublicNodeGivesAPrivateNodesSiteOnlyToPrivateClients(String url) {
+        office.awaitStatus(200, birch, url);
+
+        assertThat(stranger.ask(birch, url).status()).isEqualTo(403);
+    }
+
+    @Test
+    void itPassesTlsThroughOnlyForPrivateClients() {
+        ClientRequest vault = ClientRequest.of(Sites.url("vault"));
+        Reports.eventually(() -> assertThat(PassthroughSites.ask(fleet, Source.LAN, birch, vault).status()).isEqualTo(200));
+
+        assertThat(PassthroughSites.ask(fleet, Source.STRANGER, birch, vault).status()).isNotEqualTo(200);
+    }
+
+    @Test
+    void aTunnelAtAPrivateAddressIsNoPrivateClient() {
+        office.awaitStatus(200, birch, Sites.url("photos"));
+
+        assertThat(office.ask(birch, ClientRequest.of(Sites.url("photos")).with("Cf-Connecting-Ip", Source.STRANGER.address())).status())
+                .isEqualTo(418);
+    }
+
+    @Test
+    void publishedSitesAndThoseOfPublicNodesAreForAllClients() {
+        stranger.awaitStatus(200, birch, Sites.url("given"));
+        stranger.awaitStatus(200, birch, Sites.url("shop"));
+        office.awaitStatus(200, alder, Sites.url("shop"));
+    }
+
+    @Test
+    void strangersGetOnlyThePublicCopyOfASite() {
+        office.awaitStatus(200, alder, Sites.url("wiki"));
+        stranger.awaitStatus(200, birch, Sites.url("wiki"));
+
+        assertThat(IntStream.range(0, 20).mapToObj(_ -> stranger.ask(birch, Sites.url("wiki")).body()))
+                .allMatch(body -> body.contains("cedar"));
+    }
+
+    @Test
+    void theCommandsNameThePrivateSitesAndTheLines() {
+        Reports.eventually(() -> assertThat(birch.outrider().run("status").text())
+                .contains("All is well", "photos.example.org", "'public: true'", "'outrider.public: true'"));
+        assertThat(birch.outrider().run("explain", "photos.example.org").text()).contains("only from private clients");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 2)
+    void thePrivateCopyDoesNotStandInForStrangers() {
+        cedar.docker().stop("wiki");
+
+        stranger.awaitStatus(403, birch, Sites.url("wiki"));
+        stranger.awaitStatus(403, cedar, Sites.url("wiki"));
+        office.awaitStatus(200, birch, Sites.url("wiki"));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void theSitesStayPrivateWhileHaproxyIsDown() {
+        birch.haproxy().kill();
+
+        office.awaitStatus(200, birch, Sites.url("photos"));
+        assertThat(stranger.ask(birch, Sites.url("photos")).status()).isEqualTo(403);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void oneLinePublishesTheNodeButNoPrivateName() {
+        alder.outrider().set("public", "true");
+        alder.outrider().kill();
+        alder.outrider().start();
+
+        stranger.awaitStatus(200, cedar, Sites.url("photos"));
+        assertThat(stranger.ask(cedar, "http://nas.home.arpa/").status()).isEqualTo(403);
+    }
+}
