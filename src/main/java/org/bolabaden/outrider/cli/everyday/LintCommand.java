@@ -260,7 +260,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         Map<String, String> bySubject = new LinkedHashMap<>();
         byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
         if (where.equals(configOption())) {
-            sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
+            Stream.of(CauseKind.CLOSED_BY_DEFAULT, CauseKind.GUARDS).flatMap(kind -> sidecarCauses(settings, kind))
                     .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
         }
         return bySubject.values();

@@ -20,19 +20,26 @@ enum ChangedDefault implements LowerCaseEnum {
     /** A listed tcp service without {@code balance} uses one backend. */
     ONE_BACKEND,
     /** A port without {@code public} refuses strangers, whatever {@code haproxy.tcp_bind} says. */
-    PRIVATE_PORTS;
+    PRIVATE_PORTS,
+    /** A copy that lacks the access control of another node's copy gets no client. */
+    STRICTER_COPY,
+    /** Public nodes give a private node's sites, and those at further entry points, only to private clients. */
+    PRIVATE_NODES;
 
     /**
      * What a node runs before its upgrade.
      *
      * @param containers the running ones
+     * @param lessProtected its copies that lack the access control of another copy
      */
     record Node(
             String name,
             NodeSettings settings,
             Registry registry,
             List<SharedName> names,
-            List<Container> containers) {}
+            List<Container> containers,
+            List<Finding> lessProtected,
+            SitesThatTurnPrivate sites) {}
 
     /**
      * A service that the upgrade would change.
@@ -60,6 +67,8 @@ enum ChangedDefault implements LowerCaseEnum {
             case OWN_DATA -> PoolsWithData.of(node);
             case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
             case PRIVATE_PORTS -> PortsThatStrangersReach.of(node);
+            case STRICTER_COPY -> node.lessProtected().stream();
+            case PRIVATE_NODES -> node.sites().findings();
         };
     }
 

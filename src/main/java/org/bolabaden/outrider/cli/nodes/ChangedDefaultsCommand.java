@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.cli.nodes;
 
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
+import java.time.Instant;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,6 +53,9 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
         @Option(names = "--present", description = "What 'node defaults' of the running version prints")
         String present = "";
 
+        @Option(names = "--public-nodes", description = "The nodes that are public without a public address")
+        String publicNodes = "";
+
         @Option(names = "--docker", description = "Docker's own socket")
         Path docker = Path.of("/var/run/docker.sock");
 
@@ -63,15 +69,11 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
             NodeSettings settings = files().settings();
             Registry registry = files().registry(settings);
             NodeName self = registry.nameOf(settings.node());
-            if (settings.discovery().flatMap(discovery -> discovery.docker()).isEmpty()) {
-                return new ChangedDefault.Node(self.value(), settings, registry, List.of(), List.of());
-            }
-            return new ChangedDefault.Node(
-                    self.value(),
-                    settings,
-                    registry,
-                    SharedName.of(saved(settings), self),
-                    new DockerApi(docker).containers());
+            SavedRouting saved = settings.discovery().isEmpty() ? SavedRouting.NONE : saved(settings);
+boolean hasDocker = settings.discovery().flatMap(discovery -> discovery.docker()).isPresent();
+return new ChangedDefault.Node(self.value(), settings, registry, hasDocker ? SharedName.of(saved, self) : List.of(), hasDocker ? new DockerApi(docker).containers() : List.of(),
+ LessProtectedCopies.of(saved, registry, self, Instant.now()),
+ SitesThatTurnPrivate.of(settings, registry, saved, LocalInterfaceAddresses.read().all(), PeerReportsFile.in(settings.stateDir()).read(), List.of(publicNodes.split(",", -1))));
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

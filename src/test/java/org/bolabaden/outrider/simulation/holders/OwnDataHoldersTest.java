@@ -278,7 +278,7 @@ class OwnDataHoldersTest {
             host.saved = new SavedRouting(
                     saved.routes(),
                     saved.containers(),
-                    new OwnersFile(owners.self(), owners.dead(), owners.pools(), Optional.empty()),
+                    new OwnersFile(owners.self(), owners.dead(), owners.pools(), Optional.empty(), owners.exposures()),
                     saved.gone(),
                     saved.labels(),
                     saved.holders());
