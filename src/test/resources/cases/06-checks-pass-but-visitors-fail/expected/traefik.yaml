@@ -7,14 +7,17 @@ http:
   routers:
     "www.example.org":
       rule: "(HostRegexp(`^www[.]example[.]org[.]?$`)) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
-      priority: 23
       service: "www.example.org"
       middlewares: [":retry"]
+      # Its place among the routers that Traefik has from elsewhere.
+      priority: 22
       entryPoints: ["websecure"]
       tls: {}
     "www.example.org:http":
       rule: "Host(`www.example.org`)"
       service: "noop@internal"
+      # Its place among the routers that Traefik has from elsewhere.
+      priority: 22
       middlewares: [":to-https"]
       entryPoints: ["web"]
     ":catchall":

@@ -44,7 +44,7 @@ final class CircularDependencyCallbacks {
                 () -> stages().planner().replan(),
                 this::onPeerRoutes,
                 () -> stages().certificates().peersChanged(),
-                lifecycle::followMembership);
+                () -> stages().outputs().renderSoon(), lifecycle::followMembership);
     }
 
     RoutingDecisionLoop.Listeners routingListeners(PeerReportTracker peers) {

@@ -84,7 +84,7 @@ record ConfigurationStages(
         DrainManager drains = new DrainManager(
                 state,
                 context.settings().node(),
-                peers.drains(registry.running()),
+                peers.known(registry.running())::get,
                 events,
                 clock,
                 new ClockJumpTracker(clock, System::nanoTime));

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.sidecar;
 
+import org.bolabaden.outrider.fleet.peers.Peers;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
@@ -55,8 +56,8 @@ record ProxyStages(
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.registerUp(context.meters()));
         Runnable render = () -> stages.get().outputs().renderSoon();
-        LiveRouterPlanner routerPlanner =
-                LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
+        Supplier<Peers> peers = configuration.peers().known(configuration.running());
+LiveRouterPlanner routerPlanner = LiveRouterPlanner.following(configuration.poller().health(), configuration::running, () -> peers.get().protectedSites(), render, events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),

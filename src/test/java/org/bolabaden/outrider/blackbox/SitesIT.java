@@ -383,10 +383,8 @@ class SitesIT {
             assertThat(withCertificate).endsWith(" 503");
             assertThat(node.get("proxied.example.org/address", "--interface", "127.0.0.5"))
                     .isEqualTo("127.0.0.5 200");
-            assertThat(warnings)
-                    .contains(
-                            "clients.example.org.https.options: work only in Traefik",
-                            "mine.example.org.middlewares: work only in Traefik");
+            assertThat(node.get("mine.example.org/x")).endsWith(" 503");
+assertThat(warnings).contains("clients.example.org.https.options: work only in Traefik", "HAProxy answers 503 for mine.example.org");
         }
     }
 

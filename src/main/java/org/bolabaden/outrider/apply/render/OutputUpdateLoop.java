@@ -311,6 +311,6 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return Stream.concat(updater.causes(now).stream(), catchAlls.stream()).toList();
+        return Stream.of(updater.causes(now).stream(), catchAlls.stream(), routerPlanner.closed().stream().map(closed -> closed.note(now))).flatMap(causes -> causes).toList();
     }
 }

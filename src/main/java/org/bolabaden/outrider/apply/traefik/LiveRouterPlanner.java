@@ -1,5 +1,17 @@
 package org.bolabaden.outrider.apply.traefik;
 
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.fleet.peers.ProtectedSites;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.apply.traefik.UnseenLabelPriorities.Sight;
+import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Context;
+import org.bolabaden.outrider.apply.render.model.SiteRestrictions;
+import java.time.Instant;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +61,11 @@ public final class LiveRouterPlanner implements RouterPlanner {
     // the poller starts many seconds after the first plan.
     private static final Duration FIRST_READ_FOR_SITES = Duration.ofSeconds(30);
 
-    private final Supplier<NodeSettings> settings;
+    // A copy of the built-in template without this condition writes only priorities above 0.
+    private static final String WRITES_ANY_PRIORITY = "priority != 0";
+
+    private final Supplier<Configuration> configuration;
+    private final Supplier<Map<NodeName, ProtectedSites>> peers;
     private final Runnable changed;
     private final EventSink events;
     private final ApiHealth health;
@@ -59,9 +75,12 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final CountDownLatch read = new CountDownLatch(1);
     private final CountDownLatch settled = new CountDownLatch(1);
     private volatile UserTraefikConfiguration userConfig = UserTraefikConfiguration.UNKNOWN;
-    private volatile @Nullable Planned planned;
+    private volatile boolean apiUnread = true;
+private volatile List<UserDefinedRouter> probed = List.of();
+private volatile @Nullable Planned planned;
     private volatile Optional<Deadline> firstAsked = Optional.empty();
-    // Only the poller's thread uses this field.
+    // Only the poller's thread uses these two fields.
+ private final LoginProbe probe = new LoginProbe();
     private Optional<Taken> taken = Optional.empty();
     // Only the thread that renders uses this field.
     private final Map<NodeSettings.Template, CatchAllShadowingExplainer> catchAlls = new HashMap<>();
@@ -71,15 +90,16 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
     private final FaultTracker<String> heldServices = new FaultTracker<>();
 
-    private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik traefik) {}
+    private record Taken(TraefikSnapshot snapshot, NodeSettings settings) {}
 
-    private record PlannerInput(NodeSettings settings, String registry, UserTraefikConfiguration userConfig) {}
+    private record PlannerInput(NodeSettings settings, String registry, UserTraefikConfiguration userConfig, List<UserDefinedRouter> probed, Context context) {}
 
     private record Planned(PlannerInput input, Decision decision) {}
 
     private LiveRouterPlanner(
-            Supplier<NodeSettings> settings, ApiHealth health, Runnable changed, EventSink events, boolean savesState) {
-        this.settings = settings;
+            Supplier<Configuration> configuration, Supplier<Map<NodeName, ProtectedSites>> peers, ApiHealth health, Runnable changed, EventSink events, boolean savesState) {
+this.configuration = configuration;
+this.peers = peers;
         this.health = health;
         this.changed = changed;
         this.events = events;
@@ -88,27 +108,30 @@ public final class LiveRouterPlanner implements RouterPlanner {
                 events,
                 "after a restart, Outrider would not remember"
                         + " which of your Traefik routers restrict access to a service");
-        this.saved = SavedTraefikState.read(settings.get().stateDir());
+        this.saved = SavedTraefikState.read(configuration.get().settings().stateDir());
     }
 
     /**
      * Creates the sidecar's planner, which waits for a poller to call {@link #take}.
      *
+     * @param peers supplies the sites that each peer protects
      * @param changed is run on the poller's thread when Traefik's routers or middlewares have changed
      */
     public static LiveRouterPlanner following(
-            ApiHealth health, Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
-        return new LiveRouterPlanner(settings, health, changed, events, true);
+            ApiHealth health, Supplier<Configuration> configuration, Supplier<Map<NodeName, ProtectedSites>> peers, Runnable changed, EventSink events) {
+return new LiveRouterPlanner(configuration, peers, health, changed, events, true);
     }
 
     /**
      * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own
      * router to the API, so a command relies on the protecting routers that the sidecar has remembered.
      */
-    public static LiveRouterPlanner readOnce(NodeSettings settings) {
+    public static LiveRouterPlanner readOnce(NodeSettings settings, Registry registry) {
         ApiHealth health = new ApiHealth(event -> {});
         TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
-        LiveRouterPlanner routerPlanner = new LiveRouterPlanner(() -> settings, health, () -> {}, event -> {}, false);
+        Configuration configured = new Configuration(settings, registry, Instant.EPOCH);
+        Map<NodeName, ProtectedSites> peers = PeerReportsFile.in(settings.stateDir()).protectedSites(PeerList.of(settings, registry).keySet());
+        LiveRouterPlanner routerPlanner = new LiveRouterPlanner(() -> configured, () -> peers, health, () -> {}, event -> {}, false);
         routerPlanner.take(snapshot, false);
         return routerPlanner;
     }
@@ -117,19 +140,49 @@ public final class LiveRouterPlanner implements RouterPlanner {
      * Takes a reading of Traefik, as {@link TraefikPoller.PlannerListener} does. Only the poller's thread may call it.
      */
     public void take(TraefikSnapshot snapshot, boolean pending) {
-        UserTraefikConfiguration before = userConfig;
-        Taken now = new Taken(snapshot, settings.get().traefik());
+        List<Object> before = List.of(userConfig, apiUnread, probed);
+        Taken now = new Taken(snapshot, settings());
         if (!taken.equals(Optional.of(now))) {
             taken = Optional.of(now);
-            userConfig = UserTraefikConfiguration.of(snapshot, now.traefik());
+            UserTraefikConfiguration seen = UserTraefikConfiguration.of(snapshot, now.settings().traefik());
+            userConfig = hasBuiltin(now.settings()) ? seen : seen.withoutRendered(snapshot.files());
+        }
+        apiUnread = !userConfig.all() || health.isUnreadable();
+        if (!apiUnread) {
+            probed = List.of();
+        } else if (savesState && !pending && TraefikPoller.writesForTraefik(now.settings())) {
+            probed = Stream.concat(probed.stream(), probe.round(configuration.get(), protectedSites()).stream()).distinct().toList();
         }
         read.countDown();
         if (!pending) {
             settled.countDown();
         }
-        if (!userConfig.equals(before)) {
+        if (!before.equals(List.of(userConfig, apiUnread, probed))) {
             changed.run();
         }
+    }
+
+    private NodeSettings settings() {
+        return configuration.get().settings();
+    }
+
+    /** Returns the sites that the other nodes must not serve. Before the first plan, the remembered routers count. */
+    public ProtectedSites protectedSites() {
+        Planned now = planned;
+        if (now != null) {
+            return now.decision().protectedSites();
+        }
+        Configuration configured = configuration.get();
+        List<UserDefinedRouter> remembered = saved().protectingRouters();
+        return !TraefikPoller.writesForTraefik(configured.settings()) || (remembered.isEmpty() && userConfig.routers().isEmpty())
+                ? ProtectedSites.NONE
+                : RouterCoexistencePlanner.decide(configured.registry().services().values(), configured.settings().traefik(), userConfig, remembered).protectedSites();
+    }
+
+    @Override
+    public List<ClosedByDefault> closed() {
+        Planned now = planned;
+        return now == null ? List.of() : now.decision().closed();
     }
 
     /** Why Traefik counts as down; empty if it answers, or if it is not known where to ask. */
@@ -146,7 +199,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     public TraefikDialect dialect() {
         UserTraefikConfiguration now = userConfig;
         return new TraefikDialect(
-                settings.get()
+                settings()
                         .traefik()
                         .version()
                         .or(now::version)
@@ -162,12 +215,31 @@ public final class LiveRouterPlanner implements RouterPlanner {
     /** Plans the routers. At the start it waits for the first snapshot of Traefik. */
     @Override
     public RouterCoexistenceRules routers(NodeSettings configured, String registry, Collection<Service> services) {
-        if (configured.templates().stream().noneMatch(LiveRouterPlanner::isOurs)) {
-            return RouterCoexistenceRules.ALONE;
+        if (TraefikPoller.writesForTraefik(configured)) {
+awaitFirstSnapshot(services);
+}
+Context context = new Context(sight(configured), new SitesProtectedByPeers(peers.get()), configuration.get().registry().discovery());
+        if (!TraefikPoller.writesForTraefik(configured) && context.peers().equals(SitesProtectedByPeers.NONE)) {
+            planned = null;
+            return RouterCoexistenceRules.ALONE.with(new SiteRestrictions(Set.of(), context.rules()));
         }
-        awaitFirstSnapshot(services);
-        return decide(new PlannerInput(configured, registry, userConfig), services)
-                .routers();
+        RouterCoexistenceRules routers = decide(new PlannerInput(configured, registry, userConfig, probed, context), services).routers();
+        return hasBuiltin(configured) ? routers : RouterCoexistenceRules.ALONE.with(routers.restrictions());
+    }
+
+    private Sight sight(NodeSettings configured) {
+        if (!apiUnread) {
+            return Sight.READ;
+        }
+        return configured.templates().stream()
+                        .filter(template -> isOurs(template) && !template.isBuiltin())
+                        .allMatch(copy -> CatchAllShadowingExplainer.text(Path.of(copy.input())).contains(WRITES_ANY_PRIORITY))
+                ? Sight.UNREAD
+                : Sight.UNREAD_AND_POSITIVE;
+    }
+
+    private static boolean hasBuiltin(NodeSettings configured) {
+        return configured.templates().stream().anyMatch(LiveRouterPlanner::isOurs);
     }
 
     private synchronized Decision decide(PlannerInput input, Collection<Service> services) {
@@ -183,8 +255,9 @@ public final class LiveRouterPlanner implements RouterPlanner {
                 input.userConfig().all(),
                 entryPoints(input),
                 input.userConfig().takenNames());
-        Decision decision =
-                RouterCoexistencePlanner.decide(services, input.settings().traefik(), known, saved.protectingRouters());
+        // What a probe has found is a guess, which the API replaces.
+List<UserDefinedRouter> remembered = Stream.concat(saved.protectingRouters().stream(), input.probed().stream()).filter(router -> input.context().sight() != Sight.READ || !router.isProbed()).toList();
+Decision decision = RouterCoexistencePlanner.decide(services, input.settings().traefik(), known, remembered, input.context());
         planned = new Planned(input, decision);
         remember(
                 new SavedTraefikState(
@@ -281,7 +354,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
         return DynamicConfigFileReader.isProvided(template.output())
                 ? catchAlls
                         .computeIfAbsent(template, CatchAllShadowingExplainer::new)
-                        .of(text, settings.get(), services, userConfig)
+                        .of(text, settings(), services, userConfig)
                 : List.of();
     }
 

@@ -1,5 +1,14 @@
 package org.bolabaden.outrider.apply.traefik;
 
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.fleet.peers.ProtectedSites;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.apply.traefik.SitesProtectedByPeers.Protection;
+import org.bolabaden.outrider.apply.traefik.UnseenLabelPriorities.Access;
+import org.bolabaden.outrider.apply.traefik.UnseenLabelPriorities.Sight;
+import org.bolabaden.outrider.apply.render.model.SiteRestrictions;
+import java.util.stream.IntStream;
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,7 +46,8 @@ import org.bolabaden.outrider.support.names.HostName;
  *   <li>If the user's routers protect some paths, Outrider leaves these paths out and writes no direct router.
  *   <li>If they protect nothing, they come first and Outrider's router takes the rest, unless services.yaml protects
  *       the service: see {@link RouterPriorityPlanner}.
- *   <li>A service whose middlewares name access control, or are set to an empty list, gets all its routers: the user
+ *   <li>The same holds for the routers of other nodes, as far as these report them.
+ *   <li>A service whose own middlewares name access control, or are set to an empty list, gets all its routers: the user
  *       has decided.
  * </ul>
  */
@@ -54,15 +64,21 @@ final class RouterCoexistencePlanner {
     private final List<UserDefinedRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final Map<String, UserDefinedRouter> remembered = new LinkedHashMap<>();
+private final SitesProtectedByPeers peers;
+private final UnseenLabelPriorities unseen;
+private final Set<ServiceName> restricted = new HashSet<>();
+private final Map<String, List<String>> reported = new HashMap<>();
+private final List<ClosedByDefault> closed = new ArrayList<>();
 
-    private RouterCoexistencePlanner(
-            NodeSettings.Traefik traefik,
+    private RouterCoexistencePlanner(Context context, NodeSettings.Traefik traefik,
             UserTraefikConfiguration userConfig,
             List<UserDefinedRouter> before,
             Collection<Service> services) {
         this.rules = new TraefikRules(services);
         this.catchAlls = new CatchAllShadowingResolver(userConfig, services);
-        this.traefik = traefik;
+        this.peers = context.peers();
+this.unseen = new UnseenLabelPriorities(context.sight(), userConfig);
+this.traefik = traefik;
         this.userConfig = userConfig;
 
         Set<String> present =
@@ -75,16 +91,22 @@ final class RouterCoexistencePlanner {
                 .forEach(this::index);
     }
 
+    /** What counts beside the routers of this node's Traefik. */
+    record Context(Sight sight, SitesProtectedByPeers peers, DiscoveryRules rules) {}
+
     /**
      * The planned routers.
      *
      * @param notes messages for the operator
      * @param remembered the user's routers that protect a service, which still count after they have gone
+     * @param protectedSites what the other nodes must not serve
+     * @param closed what this node does not serve for the sake of another
      */
-    record Decision(RouterCoexistenceRules routers, List<Note> notes, List<UserDefinedRouter> remembered) {
+    record Decision(RouterCoexistenceRules routers, List<Note> notes, List<UserDefinedRouter> remembered, ProtectedSites protectedSites, List<ClosedByDefault> closed) {
         Decision {
             notes = List.copyOf(notes);
             remembered = List.copyOf(remembered);
+closed = List.copyOf(closed);
         }
     }
 
@@ -105,23 +127,25 @@ final class RouterCoexistencePlanner {
             NodeSettings.Traefik traefik,
             UserTraefikConfiguration userConfig,
             List<UserDefinedRouter> before) {
-        RouterCoexistencePlanner planner = new RouterCoexistencePlanner(traefik, userConfig, before, services);
+        Sight sight = userConfig.all() ? Sight.READ : Sight.UNREAD;
+        return decide(services, traefik, userConfig, before, new Context(sight, SitesProtectedByPeers.NONE, DiscoveryRules.ALL));
+    }
+
+    static Decision decide(Collection<Service> services, NodeSettings.Traefik traefik, UserTraefikConfiguration userConfig, List<UserDefinedRouter> before, Context context) {
+RouterCoexistencePlanner planner = new RouterCoexistencePlanner(context, traefik, userConfig, before, services);
         HostMatcherSyntaxSelector syntax = new HostMatcherSyntaxSelector(
                 userConfig.entryPoints().tls(), userConfig.version().or(traefik::version));
         RouterTlsOptionsPlanner tls = new RouterTlsOptionsPlanner(userConfig, syntax, traefik, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
-                .filter(service -> service.section() == RegistrySection.HTTP
-                        && service.route().isEmpty())
-                .forEach(service -> routers.put(service.name(), tls.complete(service, planner.of(service))));
+                .filter(Service::isListedSite)
+                .forEach(service -> routers.put(service.name(), planner.lowered(service, tls.complete(service, planner.of(service)))));
         return new Decision(
                 new RouterCoexistenceRules(
                         traefik.version().or(userConfig::version),
                         userConfig.oldRules().map(old -> !old).orElse(false),
                         userConfig.routers().stream().noneMatch(UserDefinedRouter::takesWhatIsLeft),
-                        userConfig.routers().stream()
-                                .mapToInt(UserDefinedRouter::priority)
-                                .reduce(userConfig.entryPoints().lowestRedirect(), Math::min),
+                        IntStream.concat(userConfig.routers().stream().mapToInt(UserDefinedRouter::priority), routers.values().stream().mapToInt(OfService::patternPriority)).reduce(userConfig.entryPoints().lowestRedirect(), Math::min),
                         routers,
                         planner::isProtected,
                         host -> planner.catchAlls.above(List.of(host), ("Host(`" + host + "`)").length()),
@@ -129,9 +153,7 @@ final class RouterCoexistencePlanner {
                         userConfig.entryPoints().secure(),
                         userConfig.takenNames(),
                         copies(services, userConfig),
-                        syntax),
-                planner.notes,
-                List.copyOf(planner.remembered.values()));
+                        syntax, new SiteRestrictions(planner.restricted, context.rules())), planner.notes, List.copyOf(planner.remembered.values()), new ProtectedSites(planner.reported), planner.closed);
     }
 
     private static Map<ServiceName, String> copies(Collection<Service> services, UserTraefikConfiguration userConfig) {
@@ -139,8 +161,7 @@ final class RouterCoexistencePlanner {
                 .entryPoints()
                 .httpsEntryPoint()
                 .map(httpsEntryPoint -> services.stream()
-                        .filter(service -> service.section() == RegistrySection.HTTP
-                                && service.route().isEmpty())
+                        .filter(Service::isListedSite)
                         .filter(httpsEntryPoint::isFreeFor)
                         .collect(Collectors.toMap(Service::name, any -> httpsEntryPoint.entryPoint())))
                 .orElse(Map.of());
@@ -162,9 +183,11 @@ final class RouterCoexistencePlanner {
      * requests.
      */
     private Stream<UserDefinedRouter> at(String host) {
-        return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
-                .filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING)
-                .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isProtecting(router)));
+        return mayTake(host).filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isProtecting(router)));
+    }
+
+    private Stream<UserDefinedRouter> mayTake(String host) {
+        return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream()).filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING);
     }
 
     private boolean isProtecting(UserDefinedRouter router) {
@@ -186,10 +209,7 @@ final class RouterCoexistencePlanner {
                         service.middlewares().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
-        boolean hasAuth = userConfig.protects(qualified(middlewares))
-                || service.site().access().users().isPresent()
-                || service.site().access().forward().isPresent();
-        boolean decided = hasAuth || service.middlewares().filter(List::isEmpty).isPresent();
+        boolean hasAuth = userConfig.protects(qualified(middlewares)) || service.hasAuthentication();
         missing(service, middlewares);
         Optional<UserDefinedRouter> ownTls = taking.keySet().stream()
                 .filter(router -> router.ownTls() && router.present())
@@ -197,8 +217,8 @@ final class RouterCoexistencePlanner {
         if (ownTls.isPresent()) {
             return held(service, ownTls.get(), true);
         }
-        if (decided) {
-            return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !hasAuth);
+        if (isDecided(service)) {
+return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !hasAuth);
         }
         boolean open = taking.entrySet().stream()
                 .anyMatch(entry -> entry.getValue() == RuleHostCoverage.ALL
@@ -216,7 +236,44 @@ final class RouterCoexistencePlanner {
         if (protecting.isPresent()) {
             return held(service, protecting.get(), false);
         }
-        return beside(service, hosts, taking, middlewares);
+        return beside(service, hosts, taking, middlewares, hasAuth);
+    }
+
+    /** The middlewares of all services decide nothing, since a ban list among them is no substitute for a login. */
+    private boolean isDecided(Service service) {
+        return service.isDeclaredOpen() || service.hasAuthentication() || userConfig.protects(ownMiddlewares(service));
+    }
+
+    private static List<String> ownMiddlewares(Service service) {
+        return qualified(service.middlewares().orElse(List.of()));
+    }
+
+    private Access access(Service service) {
+        List<String> known = ownMiddlewares(service).stream().filter(userConfig.middlewares()::containsKey).toList();
+        if (service.hasAuthentication() || userConfig.protects(known)) {
+            return Access.AUTHENTICATED;
+        }
+        if (service.site().isProtected() || userConfig.protects(ownMiddlewares(service))) {
+            return Access.RESTRICTED;
+        }
+        return service.isDeclaredOpen() ? Access.OPEN : Access.UNSAID;
+    }
+
+    private OfService lowered(Service service, OfService planned) {
+        IntStream known = hosts(service).stream()
+                .flatMap(host -> mayTake(host).filter(UserDefinedRouter::present))
+                .mapToInt(UserDefinedRouter::priority);
+        return planned.open() ? unseen.lower(service, access(service), planned, planned.rule(rules.ofNames(service)).length(), known) : planned;
+    }
+
+    /** Notes that routers here protect these requests of the service, or all if there is no rule. */
+    private void restrict(Service service, List<String> protectedRules, boolean forPeers) {
+        if (!isDecided(service)) {
+            restricted.add(service.name());
+            if (forPeers) {
+                reported.put(service.name().value(), SitesProtectedByPeers.arePortable(protectedRules) ? protectedRules : List.of());
+            }
+        }
     }
 
     /**
@@ -239,8 +296,7 @@ final class RouterCoexistencePlanner {
     private OfService beside(
             Service service,
             Set<String> hosts,
-            Map<UserDefinedRouter, RuleHostCoverage> taking,
-            List<String> middlewares) {
+            Map<UserDefinedRouter, RuleHostCoverage> taking, List<String> middlewares, boolean hasAuth) {
         List<UserDefinedRouter> protecting =
                 taking.keySet().stream().filter(this::isProtecting).toList();
         protecting.forEach(this::remember);
@@ -254,8 +310,8 @@ final class RouterCoexistencePlanner {
                             + " host name; "
                             + remedy(protecting.getFirst())));
         }
-        return rankedRouters(service, hosts, taking.keySet(), protecting, middlewares, protecting.isEmpty());
-    }
+        return rankedRouters(service, hosts, taking.keySet(), protecting, middlewares, protecting.isEmpty() && !hasAuth);
+}
 
     private OfService rankedRouters(
             Service service,
@@ -264,9 +320,19 @@ final class RouterCoexistencePlanner {
             List<UserDefinedRouter> protecting,
             List<String> middlewares,
             boolean harmless) {
-        List<String> except = Stream.concat(
-                        protecting.stream().map(UserDefinedRouter::text), protectedWithin(service, hosts).stream())
-                .toList();
+        List<String> own = Stream.concat(protecting.stream().map(UserDefinedRouter::text), protectedWithin(service, hosts).stream()).toList();
+        if (!own.isEmpty()) {
+            restrict(service, own, service.hasLocal() && protecting.stream().noneMatch(UserDefinedRouter::isGuessed));
+        }
+        Optional<Protection> elsewhere = peers.of(service).filter(_ -> !isDecided(service));
+        elsewhere.ifPresent(protection -> {
+            restricted.add(service.name());
+            closed.add(protection.closed(service));
+        });
+        if (elsewhere.filter(protection -> protection.rules().isEmpty()).isPresent()) {
+            return withoutRouters(service);
+        }
+        List<String> except = Stream.concat(own.stream(), elsewhere.stream().flatMap(protection -> protection.rules().stream())).distinct().toList();
         int length = new OfService(true, true, true, 0, except, middlewares)
                 .rule(rules.ofNames(service))
                 .length();
@@ -274,7 +340,7 @@ final class RouterCoexistencePlanner {
                 new RouterPriorityPlanner(service, hosts, taking, userConfig, notes::add).rank(length);
         int priority =
                 Math.max(rank.priority(), catchAlls.above(hosts, rank.priority() == 0 ? length : rank.priority()));
-        return new OfService(true, protecting.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
+        return new OfService(true, protecting.isEmpty() && elsewhere.isEmpty(), harmless && rank.alone(), priority, except, middlewares);
     }
 
     /**
@@ -298,16 +364,16 @@ final class RouterCoexistencePlanner {
 
     private OfService held(Service service, UserDefinedRouter protecting, boolean byTls) {
         remember(protecting);
+        // A router for many hosts says nothing about the backends on other nodes.
+        boolean ofTheSite = service.hasLocal() || (protecting.present() && !protecting.rule().takesUnnamedHosts());
+        restrict(service, List.of(), ofTheSite && !protecting.isGuessed() && service.site().entryPoint().options().isEmpty());
         String why = byTls
                 ? "your router has TLS options, which Traefik would drop if Outrider added a second router"
                         + " for the same host; remove your"
                         + " router to have Outrider serve the site"
                 : remedy(protecting);
-        // If services.yaml protects some paths of the host, requests for them are refused, since the user's router
-        // lacks
-        // that access control.
-        boolean refused =
-                new RouterPriorityPlanner(service, hosts(service), List.of(), userConfig, notes::add).protectsPaths();
+        OfService none = withoutRouters(service);
+        boolean refused = none.priority() == RouterCoexistenceRules.ABOVE_LABELS;
         notes.add(new Note(
                 service.name().value(),
                 true,
@@ -316,8 +382,13 @@ final class RouterCoexistencePlanner {
                                 : "is" + " reserved for ")
                         + protecting.shown() + (isGone(protecting) ? ", which is gone," : "")
                         + " so that no client can bypass that router's protection; " + why));
-        return new OfService(
-                false, false, false, refused ? RouterCoexistenceRules.ABOVE_LABELS : 0, List.of(), List.of());
+        return none;
+    }
+
+    /** Requests for the paths that services.yaml protects are refused, since the user's router lacks that protection. */
+    private OfService withoutRouters(Service service) {
+        boolean refused = new RouterPriorityPlanner(service, hosts(service), List.of(), userConfig, notes::add).protectsPaths();
+        return new OfService(false, false, false, refused ? RouterCoexistenceRules.ABOVE_LABELS : 0, List.of(), List.of());
     }
 
     /**
@@ -334,6 +405,10 @@ final class RouterCoexistencePlanner {
                     + " authentication; set traefik.api in"
                     + " watcher.yaml or, if the site is public,"
                     + " set 'middlewares: []' for the service in services.yaml";
+        }
+        if (router.isProbed()) {
+            return "to have Outrider serve the site too, give the service its own authentication in services.yaml,"
+                    + " or set 'middlewares: []' if the site is public";
         }
         if (!router.unknownKeys().isEmpty()) {
             return "Outrider does not know the router's setting " + String.join(", ", router.unknownKeys())

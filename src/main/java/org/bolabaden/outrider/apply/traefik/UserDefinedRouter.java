@@ -37,6 +37,9 @@ public record UserDefinedRouter(
     // control.
     private static final String TCP = "?tcp ";
 
+    // The prefix of the name and of the middleware of a router that only a probe has shown.
+    private static final String PROBED = "?probed ";
+
     /** At how many of the entry points of Outrider's routers a router competes with them. */
     public enum Overlap {
         NONE,
@@ -75,6 +78,15 @@ public record UserDefinedRouter(
      */
     static UserDefinedRouter ofTcp(String name, String hosts, String accessControl) {
         return of(TCP + name, hosts, List.of(TCP + accessControl), false, 0);
+    }
+
+    /** The router that has refused a probe for that host. Nothing else is known of it. */
+    static UserDefinedRouter probed(String host) {
+        return of(PROBED + host, "Host(`" + host + "`)", List.of(PROBED + "login"), false, 0);
+    }
+
+    boolean isProbed() {
+        return name.startsWith(PROBED);
     }
 
     /** Describes the access control if this is a TCP router. */
@@ -117,6 +129,9 @@ public record UserDefinedRouter(
 
     /** Returns the router's name as messages show it. */
     String shown() {
+        if (isProbed()) {
+            return "your router that asks for a login at " + name.substring(PROBED.length());
+        }
         return name.startsWith(TCP)
                 ? "your TCP router '" + name.substring(TCP.length()) + "'"
                 : "your router '" + name + "'";

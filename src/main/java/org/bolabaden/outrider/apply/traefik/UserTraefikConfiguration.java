@@ -83,6 +83,20 @@ public record UserTraefikConfiguration(
         return Stream.concat(middlewares, likeHosts).collect(Collectors.toSet());
     }
 
+    /**
+     * Drops the routers of a user's own template, which the API shows like those of the other files. A catch-all without
+     * access control stays, since it may take sites.
+     */
+    UserTraefikConfiguration withoutRendered(TraefikConfig files) {
+        List<UserDefinedRouter> others = routers.stream()
+                .filter(router -> !router.name().endsWith("@" + FileConfigParser.PROVIDER)
+                        || files.http().routers().containsKey(router.name().replaceFirst(" > .*", ""))
+                        || files.tcp().routers().containsKey(router.name().replaceFirst(".* ", ""))
+                        || (router.isCatchAll() && !protects(router)))
+                .toList();
+        return new UserTraefikConfiguration(version, oldRules, others, middlewares, all, entryPoints, takenNames);
+    }
+
     /** Drops the routers that were guessed from unreadable files. */
     private UserTraefikConfiguration certain() {
         return new UserTraefikConfiguration(

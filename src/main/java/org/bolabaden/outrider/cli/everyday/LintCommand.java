@@ -181,7 +181,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings, registry);
         Function<Template, TemplateModel> models =
                 TemplateModelBuilder.of(settings, registry.version(), plan, routerPlanner);
         warn(routerPlanner.notes());

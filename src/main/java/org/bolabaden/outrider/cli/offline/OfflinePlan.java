@@ -88,7 +88,7 @@ public record OfflinePlan(
         BackendHealthSnapshot snapshot = BackendHealthSnapshot.ask(sidecar, configured.registry());
         Plan plan = snapshot.plan(
                 configured.settings(), configured.registry(), CurrentDrainsLoader.ask(sidecar, configured.settings()));
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(configured.settings());
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(configured.settings(), configured.registry());
         return new OfflinePlan(
                 configured,
                 shrunk,

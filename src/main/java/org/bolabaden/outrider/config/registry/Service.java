@@ -235,6 +235,26 @@ public record Service(
                 .toList();
     }
 
+    /** Returns true for an HTTP service with backends of its own, as opposed to a route from Traefik's labels. */
+    public boolean isListedSite() {
+        return section == RegistrySection.HTTP && route.isEmpty();
+    }
+
+    /** Returns true if services.yaml says with {@code middlewares: []} that the service needs no access control. */
+    public boolean isDeclaredOpen() {
+        return middlewares.filter(List::isEmpty).isPresent();
+    }
+
+    /** Returns true if the service has {@code basic_auth} or {@code forward_auth}. */
+    public boolean hasAuthentication() {
+        return site.access().users().isPresent() || site.access().forward().isPresent();
+    }
+
+    /** Returns true if the service has a middleware without which no proxy may serve it. */
+    public boolean needsTraefik(DiscoveryRules rules) {
+        return !middlewares.orElse(List.of()).stream().allMatch(rules::isHarmless);
+    }
+
     /** Returns the protocol that proxies and checks use with the service's backends. */
     public BackendProtocol protocol() {
         return backends.isEmpty() ? BackendProtocol.PLAIN : backends.getFirst().protocol();

@@ -55,6 +55,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
  * @param containerNames the containers behind its copies; earlier releases tell none
  * @param ejected the services whose copy it has taken out for failed requests. Its peers only show that
+ * @param protectedSites the sites of services.yaml that its Traefik protects; earlier releases tell none
  */
 public record NodeReport(
         NodeName node,
@@ -81,7 +82,7 @@ public record NodeReport(
         Optional<HolderReport> holders,
         List<AlertDeliveryReport> receivers,
         ContainerNamesByService containerNames,
-        Set<String> ejected) {
+        Set<String> ejected, ProtectedSites protectedSites) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -128,8 +129,7 @@ public record NodeReport(
                 Set.of(),
                 Optional.empty(),
                 List.of(),
-                ContainerNamesByService.NONE,
-                Set.of());
+                ContainerNamesByService.NONE, Set.of(), ProtectedSites.NONE);
     }
 
     /**
@@ -169,6 +169,11 @@ public record NodeReport(
     /** Returns a copy in which the node has ejected its copies of these services. */
     public NodeReport withEjected(Set<String> services) {
         return NodeReportBuilder.of(this, copy -> copy.ejected = services);
+    }
+
+    /** Returns a copy with these protected sites. */
+    public NodeReport withProtectedSites(ProtectedSites sites) {
+        return NodeReportBuilder.of(this, copy -> copy.protectedSites = sites);
     }
 
     /** Returns a copy with these holders. */

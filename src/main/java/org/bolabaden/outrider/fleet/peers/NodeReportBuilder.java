@@ -42,6 +42,7 @@ final class NodeReportBuilder {
     Optional<HolderReport> holders;
     ContainerNamesByService containerNames;
     Set<String> ejected;
+ProtectedSites protectedSites;
     List<AlertDeliveryReport> receivers;
 
     private NodeReportBuilder(NodeReport original) {
@@ -64,6 +65,7 @@ final class NodeReportBuilder {
         holders = original.holders();
         containerNames = original.containerNames();
         ejected = original.ejected();
+protectedSites = original.protectedSites();
         receivers = original.receivers();
     }
 
@@ -96,6 +98,6 @@ final class NodeReportBuilder {
                 copy.holders,
                 copy.receivers,
                 copy.containerNames,
-                copy.ejected);
+                copy.ejected, copy.protectedSites);
     }
 }

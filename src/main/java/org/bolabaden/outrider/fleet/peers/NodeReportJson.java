@@ -87,7 +87,8 @@ public record NodeReportJson(
         Optional<RouteHolderElectionReportJson> holders,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectedSite> protectedSites)
         implements JsonRecord {
     /** The path at which peers poll the report. */
     public static final String PATH = "/api/v1/local";
@@ -95,7 +96,7 @@ public record NodeReportJson(
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MAX = 20_000;
     private static final List<String> BOUNDED =
-            List.of("/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected");
+            List.of("/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected", "/protected_sites");
     // A node with more faults tells its peers the first ones, and shows all of them itself.
     private static final int MAX_FAULTS = 200;
     private static final int MAX_CONTAINERS = 2_000;
@@ -110,7 +111,9 @@ public record NodeReportJson(
 
     record NotUp(String backend, String status) implements SkipIfInvalidRecord {}
 
-    record FaultJson(
+    record ProtectedSite(String service, List<String> rules) {}
+
+record FaultJson(
             String host,
             Optional<String> service,
             String step,
@@ -214,7 +217,7 @@ public record NodeReportJson(
                 report.holders().map(RouteHolderElectionReportJson::of),
                 report.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
                 Runs.of(report.containerNames()),
-                report.ejected().stream().sorted().toList());
+                report.ejected().stream().sorted().toList(), sorted(report.protectedSites().byService(), ProtectedSite::new));
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -306,7 +309,7 @@ public record NodeReportJson(
                 holders.map(RouteHolderElectionReportJson::toReport),
                 receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
                 Runs.toContainers(runs),
-                Set.copyOf(ejected));
+                Set.copyOf(ejected), new ProtectedSites(protectedSites.stream().collect(Collectors.toMap(ProtectedSite::service, ProtectedSite::rules, (_, _) -> List.of()))));
     }
 
     private static String printable(String text) {

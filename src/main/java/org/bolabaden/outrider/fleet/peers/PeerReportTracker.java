@@ -105,9 +105,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      * @param planner is run when the peers' drains change
      * @param routing is run when the peers, or the routes that they share, change
      * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
+     * @param outputs is run when the sites that a peer protects change
      * @param registry is run every few seconds, since what the peers have told may end a hold
      */
-    public record Listeners(Runnable planner, Runnable routing, Runnable certificates, Runnable registry) {}
+    public record Listeners(Runnable planner, Runnable routing, Runnable certificates, Runnable outputs, Runnable registry) {}
 
     /** Creates the stage with the peers' saved reports. It asks no peer yet. */
     public PeerReportTracker(
@@ -248,10 +249,9 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /**
-     * Supplies the peers' drains. A plan may be made before this stage is configured, and then gets those that were
-     * saved.
+     * Supplies the peers. A plan may be made before this stage is configured, and then gets the saved reports.
      */
-    public Supplier<PeerDrainSupplier> drains(Configuration first) {
+    public Supplier<Peers> known(Configuration first) {
         Map<NodeName, URI> desired = PeerList.of(first.settings(), first.registry());
         Peers saved = Peers.NONE.following(desired, remembered, false, clock.instant());
         return () -> settings.isEmpty() ? saved : peers;
@@ -337,6 +337,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             keep();
             listeners.planner().run();
             listeners.routing().run();
+        }
+        if (!before.protectedSites().equals(after.protectedSites())) {
+            keep();
+            listeners.outputs().run();
         }
         if (!before.routesByNode().equals(after.routesByNode())
                 || !PeerLiveness.of(before).equals(PeerLiveness.of(after))

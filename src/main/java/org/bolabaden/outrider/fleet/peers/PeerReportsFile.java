@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.peers;
 
+import java.util.Set;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,6 +41,13 @@ public record PeerReportsFile(Path path) {
      */
     public Map<NodeName, NodeReport> read() throws IOException {
         return FILE.read(path, Stored::toReports).orElse(Map.of());
+    }
+
+    /** Returns the sites that these peers last protected; none if the file cannot be read, which the sidecar reports. */
+    public Map<NodeName, ProtectedSites> protectedSites(Set<NodeName> peers) {
+        return FILE.readIfIntact(path, Stored::toReports)
+                .map(reports -> ProtectedSites.of(reports.values().stream().filter(report -> peers.contains(report.node()))))
+                .orElse(Map.of());
     }
 
     /**

@@ -291,6 +291,11 @@ public final class Peers implements PeerDrainSupplier {
         return all;
     }
 
+    /** Returns the sites that each peer protects, by its last report. */
+    public Map<NodeName, ProtectedSites> protectedSites() {
+        return ProtectedSites.of(byNode.values().stream().flatMap(peer -> peer.lastReport().stream()));
+    }
+
     /** Returns what the routing needs of the peers' reports. */
     public LatestPeerReports latestReports() {
         Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();

@@ -58,6 +58,11 @@ public final class ApiHealth {
         return failures >= REPORTED_AT ? lastFault : Optional.empty();
     }
 
+    /** Returns true if several polls in a row have failed, and not because Traefik is busy. */
+    public boolean isUnreadable() {
+        return fault().isPresent() && !isSlow();
+    }
+
     /** Returns why Traefik counts as down; empty if it does not. */
     public Optional<String> silence() {
         return silence;

@@ -1,5 +1,8 @@
 package org.bolabaden.outrider.fleet.traefik;
 
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -313,7 +316,7 @@ public final class TraefikPoller implements Stage {
                         tlsChallenge::forget);
     }
 
-    static boolean writesForTraefik(NodeSettings settings) {
+    public static boolean writesForTraefik(NodeSettings settings) {
         return settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
     }
 
@@ -325,6 +328,11 @@ public final class TraefikPoller implements Stage {
                         || !DynamicConfigFileReader.outputs(settings.templates())
                                 .isEmpty())
                 .isPresent();
+    }
+
+    /** Where this machine may reach the entry points of its own Traefik, if the API does not tell. */
+    public static List<Endpoint> usualEntryPoints(Configuration configured) {
+        return ApiAddresses.of(edge(configured), LocalInterfaceAddresses.read()).direct().stream().map(ApiConnection.Address::entryPoint).map(at -> new Endpoint(at.getAddress().getHostAddress(), at.getPort())).toList();
     }
 
     /** Where clients and the other nodes reach this node's Traefik. */

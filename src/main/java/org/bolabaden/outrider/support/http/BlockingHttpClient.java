@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.support.http;
 
+import org.bolabaden.outrider.support.names.Endpoint;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,19 +53,28 @@ public final class BlockingHttpClient {
      */
     public Response call(String method, URI url, Map<String, String> headers, byte[] body, Deadline deadline)
             throws IOException {
+        return call(Optional.empty(), method, url, headers, body, deadline);
+    }
+
+    /** Sends a HEAD request for the URL to a server of this machine, whose certificate need not have the URL's host. */
+    public Response headAt(Endpoint local, URI url, Map<String, String> headers, Deadline deadline) throws IOException {
+        return call(Optional.of(local), "HEAD", url, headers, new byte[0], deadline);
+    }
+
+    private Response call(Optional<Endpoint> local, String method, URI url, Map<String, String> headers, byte[] body, Deadline deadline) throws IOException {
         if (url.getHost() == null) {
             throw new IOException("the URL has no valid host");
         }
         boolean secure = "https".equalsIgnoreCase(url.getScheme());
         String host = HostResolver.withoutBrackets(url.getHost());
         int port = url.getPort() >= 0 ? url.getPort() : secure ? HTTPS : HTTP;
-        try (Socket plain = BlockingHappyEyeballs.connect(host, port, lastGood, deadline)) {
+        try (Socket plain = BlockingHappyEyeballs.connect(local.map(Endpoint::host).orElse(host), local.map(Endpoint::port).orElse(port), lastGood, deadline)) {
             lastGood = Optional.of(plain.getInetAddress());
             plain.setTcpNoDelay(true);
             // A socket's own timeout covers neither writing nor a server that sends byte by byte.
             Thread limit = Thread.ofPlatform().name("http-deadline").daemon().start(() -> closeAt(deadline, plain));
             try {
-                return exchange(secure ? secured(plain, host) : plain, method, url, headers, body);
+                return exchange(secure ? secured(plain, host, local.isEmpty()) : plain, method, url, headers, body);
             } catch (IOException failed) {
                 throw deadline.hasPassed() ? new SocketTimeoutException("no answer in time") : failed;
             } finally {
@@ -73,10 +83,10 @@ public final class BlockingHttpClient {
         }
     }
 
-    private Socket secured(Socket plain, String host) throws IOException {
+    private Socket secured(Socket plain, String host, boolean checksName) throws IOException {
         SSLSocket socket = (SSLSocket) tls.get().createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setEndpointIdentificationAlgorithm(checksName ? "HTTPS" : null);
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;

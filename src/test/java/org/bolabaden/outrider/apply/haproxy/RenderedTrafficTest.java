@@ -71,13 +71,14 @@ class RenderedTrafficTest {
                 backends: [{host: localhost, port: %d}]
             """.formatted(web.local.port()))) {
             String response = get(
-                    web.port, "one.example.org", "/", "X-Forwarded-Host: forged.example", "X-Forwarded-Proto: https");
+                    web.port, "one.example.org", "/", "X-Forwarded-Host: forged.example", "X-Forwarded-Proto: https",
+"X-Forwarded-For: forged", "X-Real-Ip: forged", "X_Real_Ip: forged", "Forwarded: for=forged", "X-Forwarded-Prefix: /forged", "X-Forwarded-Tls-Client-Cert: forged", "X-Forwarded-User: forged", "X-Original-Forwarded-For: forged", "X-Client-IP: forged", "True-Client-IP: forged", "CF-Connecting-IP: forged");
 
             assertThat(response.toLowerCase(Locale.ROOT))
                     .contains("x-forwarded-host: one.example.org\n")
                     .contains("x-forwarded-proto: http\n")
                     .contains("x-forwarded-port: " + web.port + "\n")
-                    .contains("x-forwarded-for: 127.0.0.1\n")
+                    .contains("x-forwarded-for: 127.0.0.1\n", "x-real-ip: 127.0.0.1\n").doesNotContain("forged")
                     .contains("\nhost: one.example.org\n");
             assertThat(haproxy.read().worker().pid()).isPositive();
         }

@@ -61,7 +61,7 @@ class OutputUpdateLoopTest {
         settings = configDirectory.settings();
         registry = configDirectory.registry(settings);
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings, Registry.EMPTY);
         stage = new OutputUpdateLoop(
                 OutputUpdaterFactory.outputs(
                         settings,

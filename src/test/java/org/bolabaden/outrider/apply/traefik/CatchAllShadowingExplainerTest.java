@@ -73,7 +73,7 @@ class CatchAllShadowingExplainerTest {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(node);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(node, registry);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(
@@ -123,7 +123,7 @@ class CatchAllShadowingExplainerTest {
         assertThat(beside(ROUTERS + CATCH_ALL.formatted("entryPoints: [web], middlewares: [https]")
                         + "  middlewares: {https: {redirectScheme: {scheme: https}}}"))
                 .isEmpty();
-        assertThat(rendered).doesNotContain("priority");
+        assertThat(rendered).containsOnlyOnce("priority:").contains("priority: -");
     }
 
     @Test
@@ -135,7 +135,7 @@ class CatchAllShadowingExplainerTest {
                 .extracting(Cause::title)
                 .asString()
                 .contains("may take");
-        assertThat(rendered).doesNotContain("priority");
+        assertThat(rendered).containsOnlyOnce("priority:").contains("priority: -");
     }
 
     @Test

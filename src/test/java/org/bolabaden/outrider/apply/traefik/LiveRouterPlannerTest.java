@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.traefik;
 
+import org.bolabaden.outrider.config.registry.Registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -70,7 +71,7 @@ class LiveRouterPlannerTest {
                 TraefikProcess.traefik().file("theirs.yaml", LOGIN).start()) {
             traefik.awaitRouter("theirs");
             NodeSettings settings = settings(traefik);
-            LiveRouterPlanner running = LiveRouterPlanner.readOnce(settings);
+            LiveRouterPlanner running = LiveRouterPlanner.readOnce(settings, Registry.EMPTY);
 
             assertThat(isOpen(routers(running, settings))).isFalse();
             assertThat(running.notes())
@@ -111,9 +112,9 @@ class LiveRouterPlannerTest {
             traefik.awaitRouter("theirs");
             NodeSettings settings = settings(traefik);
 
-            assertThat(LiveRouterPlanner.readOnce(settings).dialect().oldRules())
+            assertThat(LiveRouterPlanner.readOnce(settings, Registry.EMPTY).dialect().oldRules())
                     .isTrue();
-            assertThat(routers(LiveRouterPlanner.readOnce(settings), settings).newRules())
+            assertThat(routers(LiveRouterPlanner.readOnce(settings, Registry.EMPTY), settings).newRules())
                     .isFalse();
         }
     }
@@ -126,7 +127,7 @@ class LiveRouterPlannerTest {
         }
         Files.createDirectories(directory.resolve("out"));
         Files.writeString(directory.resolve("out/theirs.yaml"), LOGIN);
-        LiveRouterPlanner running = LiveRouterPlanner.readOnce(settings);
+        LiveRouterPlanner running = LiveRouterPlanner.readOnce(settings, Registry.EMPTY);
 
         assertThat(isOpen(routers(running, settings))).isFalse();
         assertThat(running.notes()).hasSize(2).first().asString().startsWith("Traefik's API cannot be read");
@@ -144,7 +145,7 @@ class LiveRouterPlannerTest {
         new SavedTraefikState(Optional.empty(), Optional.empty(), List.of(), Optional.of("staff@file"), List.of())
                 .write(directory);
 
-        assertThat(routers(LiveRouterPlanner.readOnce(settings), settings)
+        assertThat(routers(LiveRouterPlanner.readOnce(settings, Registry.EMPTY), settings)
                         .services()
                         .values())
                 .extracting(RouterCoexistenceRules.OfService::tlsOptions)

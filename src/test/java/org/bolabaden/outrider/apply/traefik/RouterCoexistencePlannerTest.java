@@ -31,7 +31,9 @@ class RouterCoexistencePlannerTest {
             - {name: https@docker, redirectScheme: {}}
             """).http().middlewares();
 
-    private static UserDefinedRouter router(String rule, String... middlewares) {
+    private static final OfService BELOW_A_NEW_LABEL = new OfService(true, true, true, "Host(`app.example.org`)".length() - 1, List.of(), List.of());
+
+private static UserDefinedRouter router(String rule, String... middlewares) {
         return UserDefinedRouter.of("theirs@docker", rule, List.of(middlewares), false, 0);
     }
 
@@ -67,7 +69,7 @@ class RouterCoexistencePlannerTest {
     void aServiceThatNobodyElseRoutesHasAllItsRouters() {
         Decision decision = decide(router("Host(`other.example.org`)", "auth@docker"));
 
-        assertThat(routers(decision)).isEqualTo(new OfService(true, true, true, 0, List.of(), List.of()));
+        assertThat(routers(decision)).isEqualTo(BELOW_A_NEW_LABEL);
         assertThat(decision.notes()).isEmpty();
         assertThat(decision.routers().catchAll()).isTrue();
     }
@@ -155,7 +157,7 @@ class RouterCoexistencePlannerTest {
         Decision decision =
                 decide(UserDefinedRouter.of("errors@docker", "HostRegexp(`.+`)", List.of("zip@file"), false, 1));
 
-        assertThat(routers(decision)).isEqualTo(new OfService(true, true, true, 0, List.of(), List.of()));
+        assertThat(routers(decision)).isEqualTo(BELOW_A_NEW_LABEL);
         assertThat(decision.routers().catchAll()).isFalse();
     }
 

@@ -79,7 +79,7 @@ final class ImportedRegistry {
                                 Drains.NONE,
                                 Instant.EPOCH))
                 .plan();
-        var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.readOnce(settings));
+        var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.readOnce(settings, registry));
         List<String> files = new ArrayList<>();
         for (var template : settings.templates()) {
             files.add(new Renderer().render(template.input(), models.apply(template)));

@@ -110,7 +110,7 @@ class SiteKindsTest {
                 Drains.NONE,
                 Instant.EPOCH);
         Plan plan = Planner.plan(1, input).plan();
-        RouterCoexistenceRules routers = LiveRouterPlanner.readOnce(settings)
+        RouterCoexistenceRules routers = LiveRouterPlanner.readOnce(settings, Registry.EMPTY)
                 .routers(settings, "v", registry.services().values());
         return new Renderer()
                 .render(

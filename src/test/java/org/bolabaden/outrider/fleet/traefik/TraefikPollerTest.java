@@ -61,7 +61,7 @@ class TraefikPollerTest {
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
             LiveRouterPlanner planner =
-                    LiveRouterPlanner.following(new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
+                    LiveRouterPlanner.following(new ApiHealth(event -> {}), () -> configuration, Map::of, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
                     RouterWriter.NONE,

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param ipv6 where IPv6 is bound besides IPv4
  * @param kept the parts of the user's own configuration that are kept
  * @param proxies the senders that come to the http services with the PROXY protocol
- * @param checksForwarded whether only {@code trustedProxies} may name a client's address in a header
+ * @param checksForwarded always true; on this condition, users' copies of the built-in template let only {@code trustedProxies} name a client's address
  * @param trustedProxies the address ranges of these proxies
  * @param moreCertificates the directory with the certificates of the fleet, if {@code certificate} is another one
  * @param challenges where Outrider answers HTTP-01 challenges, if this node orders certificates

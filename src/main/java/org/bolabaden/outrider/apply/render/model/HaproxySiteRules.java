@@ -17,6 +17,9 @@ final class HaproxySiteRules {
     /** The action of the script that asks the server of {@code forward_auth}. */
     static final String FORWARD_AUTH = "http-request lua.outrider-auth ";
 
+    /** The rule for a site whose access control HAProxy cannot enforce. */
+    static final String CLOSED = "http-request deny deny_status 503 if TRUE";
+
     // This many bytes of a body fit into HAProxy's buffer beside any headers.
     private static final long COUNTED_BYTES = 4_096;
 
@@ -38,7 +41,7 @@ final class HaproxySiteRules {
         builder.allow(http ? "http-request deny" : "tcp-request content reject");
         if (site.entryPoint().options().isPresent()) {
             // HAProxy refuses a site with Traefik's TLS options, since these may ask for a client certificate.
-            builder.rules.add("http-request deny deny_status 503 if TRUE");
+            builder.rules.add(CLOSED);
         }
         site.access().rate().ifPresent(builder::limit);
         Redirect.of(site).forEach(builder::redirect);

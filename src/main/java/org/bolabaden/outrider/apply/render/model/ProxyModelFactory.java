@@ -34,7 +34,7 @@ final class ProxyModelFactory {
                 Ipv6Model.NONE,
                 PreservedConfigModel.NOTHING,
                 haproxy.proxies(),
-                haproxy.trustedProxies().isPresent(),
+                true,
                 haproxy.trustedProxies().orElse(List.of()),
                 haproxy.certificate().flatMap(own -> ofFleet).orElse(""),
                 CertificateSettings.challengeListener(settings)

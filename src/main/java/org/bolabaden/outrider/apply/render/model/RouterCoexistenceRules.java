@@ -29,6 +29,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  *     their routers and services that a discovered service could have too
  * @param copies for each service whose routers need copies with TLS, the entry point of these
  * @param syntax chooses how the routers spell their hosts
+ * @param restrictions the services that not every template may serve
  */
 public record RouterCoexistenceRules(
         Optional<TraefikVersion> version,
@@ -42,9 +43,13 @@ public record RouterCoexistenceRules(
         List<String> secureEntryPoints,
         Set<String> takenNames,
         Map<ServiceName, String> copies,
-        HostMatcherSyntaxSelector syntax) {
+        HostMatcherSyntaxSelector syntax,
+SiteRestrictions restrictions) {
     /** The priority of a protected path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
+
+    /** The usual priority of routers for host patterns: above the catch-all, and below every router that names a host. */
+    public static final int OF_PATTERNS = 2;
 
     /**
      * The middlewares that Outrider defines for the user's routers, unless the user has one of that name. Its own
@@ -65,11 +70,16 @@ public record RouterCoexistenceRules(
             List.of(),
             Set.of(),
             Map.of(),
-            HostMatcherSyntaxSelector.UNKNOWN);
+            HostMatcherSyntaxSelector.UNKNOWN, SiteRestrictions.NONE);
 
     public RouterCoexistenceRules {
         services = Map.copyOf(services);
         copies = Map.copyOf(copies);
+    }
+
+    /** Returns a copy with other restrictions. */
+    public RouterCoexistenceRules with(SiteRestrictions others) {
+        return new RouterCoexistenceRules(version, newRules, catchAll, lowestOfUser, services, protectedHosts, directPriority, entryPoints, secureEntryPoints, takenNames, copies, syntax, others);
     }
 
     /** Returns the plan for one service's routers. */
@@ -112,6 +122,7 @@ public record RouterCoexistenceRules(
      * @param except the rules of requests that its routers must leave to others
      * @param middlewares the middlewares that each request passes first
      * @param tlsOptions the entry point's TLS options, which these routers have to repeat; empty if there are none
+     * @param patternPriority the priority of its router for wildcard hosts
      */
     public record OfService(
             boolean open,
@@ -121,7 +132,7 @@ public record RouterCoexistenceRules(
             List<String> except,
             List<String> middlewares,
             String tlsOptions,
-            Patterns patterns) {
+            Patterns patterns, int patternPriority) {
         static final OfService ALONE = new OfService(true, true, true, 0, List.of(), List.of());
 
         public OfService {
@@ -140,7 +151,7 @@ public record RouterCoexistenceRules(
                 int priority,
                 List<String> except,
                 List<String> middlewares) {
-            this(open, direct, cached, priority, except, middlewares, "", Patterns.OWN_ROUTER);
+            this(open, direct, cached, priority, except, middlewares, "", Patterns.OWN_ROUTER, OF_PATTERNS);
         }
 
         /** Returns the Traefik rule that matches any of these hosts, minus the requests left to other routers. */
@@ -158,7 +169,12 @@ public record RouterCoexistenceRules(
 
         /** Returns a copy with the given TLS options and the given choice of router for wildcard hosts. */
         public OfService with(String options, Patterns form) {
-            return new OfService(open, direct, cached, priority, except, middlewares, options, form);
+            return new OfService(open, direct, cached, priority, except, middlewares, options, form, patternPriority);
+        }
+
+        /** Returns a copy with other priorities, and without the router for peers unless that is to be kept. */
+        public OfService ranked(int ofNames, int ofPatterns, boolean keepsDirect) {
+            return new OfService(open, direct && keepsDirect, cached, ofNames, except, middlewares, tlsOptions, patterns, ofPatterns);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Service;
@@ -33,6 +34,11 @@ public interface RouterPlanner {
 
     /** Returns a cause for each catch-all that takes sites from the outputs as they are on the disk. */
     default List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
+        return List.of();
+    }
+
+    /** Returns the sites that were last closed for the access control on another node. */
+    default List<ClosedByDefault> closed() {
         return List.of();
     }
 }

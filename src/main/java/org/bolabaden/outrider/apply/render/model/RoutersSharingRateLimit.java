@@ -48,7 +48,7 @@ public record RoutersSharingRateLimit(
         // The parent router also takes the service's per-node host name (directHost), unless it has the low priority of
         // wildcard hosts, where another service's wildcard could win. HostRegexp keeps that name out of the
         // certificate.
-        String direct = directHost.isEmpty() || first.rank() <= ServiceRouter.OF_PATTERNS
+        String direct = directHost.isEmpty() || first.rank() <= RouterCoexistenceRules.OF_PATTERNS
                 ? ""
                 : TraefikRules.like(new HostPattern(directHost));
         if (children.size() <= 1 && direct.isEmpty()) {

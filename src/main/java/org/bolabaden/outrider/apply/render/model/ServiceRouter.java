@@ -19,9 +19,6 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 @RegisterForReflection
 public record ServiceRouter(
         String name, String rule, int priority, List<String> middlewares, boolean plain, boolean newRule) {
-    // The priority of routers for host patterns: above the router for unknown hosts, and below every router that names
-    // a host.
-    static final int OF_PATTERNS = 2;
     static final String STATIC =
             "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) && PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
 
@@ -54,7 +51,7 @@ public record ServiceRouter(
                 planned.patterns() == RouterCoexistenceRules.Patterns.REFUSED ? "" : rules.ofPatterns(service);
         if (planned.patterns() == RouterCoexistenceRules.Patterns.WITH_NAMES) {
             return List.of(
-                    new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, chain, false, true));
+                    new ServiceRouter(name, planned.rule(names + " || " + patterns), planned.patternPriority(), chain, false, true));
         }
         List<ServiceRouter> all = new ArrayList<>();
         if (!names.isEmpty()) {
@@ -65,7 +62,7 @@ public record ServiceRouter(
             all.add(new ServiceRouter(
                     names.isEmpty() ? name : name + ":patterns",
                     planned.rule(patterns),
-                    OF_PATTERNS,
+                    planned.patternPriority(),
                     chain,
                     false,
                     true));

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import java.util.stream.Stream;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;
 import java.util.List;
@@ -161,6 +162,14 @@ public record SiteModel(
                 HaproxySiteRules.of(service, users, cookie),
                 TraefikSiteMiddlewares.of(service, users, settings.traefik()),
                 Secrets.of(site, users));
+    }
+
+    /** Returns a copy for which HAProxy refuses every request. */
+    SiteModel closedInHaproxy() {
+        ForHaproxy closed = new ForHaproxy(
+                Stream.concat(Stream.of(HaproxySiteRules.CLOSED), haproxy.rules.stream()).toList(),
+                haproxy.sections, haproxy.options, haproxy.certificate, haproxy.proxies, haproxy.timeoutMillis);
+        return new SiteModel(claims, cookie, plain, http2, verified, closed, traefik, secrets);
     }
 
     /**

@@ -133,6 +133,12 @@ public record TemplateModel(
                 model.maintenance);
     }
 
+    /** Returns the model without the http services of these names. */
+    TemplateModel without(Set<String> names) {
+        List<ServiceModel> others = http.stream().filter(service -> !names.contains(service.name())).toList();
+        return new TemplateModel(version, registry, node, haproxy, traefik, others, tcp, edgeRouters, hop, maintenance);
+    }
+
     /** Returns the model without the listener of the PROXY hop. */
     public static TemplateModel withoutHop(TemplateModel model) {
         return new TemplateModel(

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
+import java.util.stream.Collectors;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -114,8 +115,8 @@ public final class TemplateModelBuilder {
         return template -> {
             boolean global = first.equals(Optional.of(template));
             Map<Path, BasicAuthFile> logins = BasicAuthFile.readAll(services, ProxyKind.of(template));
-            return made.computeIfAbsent(
-                    List.of(global, logins),
+            Set<String> hidden = services.stream().filter(service -> routers.restrictions().hidesFrom(template, service)).map(service -> service.name().value()).collect(Collectors.toSet());
+return made.computeIfAbsent(List.of(global, logins, hidden),
                     unmade -> of(
                             Version.number(),
                             registryVersion,
@@ -124,7 +125,7 @@ public final class TemplateModelBuilder {
                             global,
                             routers,
                             logins,
-                            kept.services.computeIfAbsent(ProxyKind.of(template), _ -> new LastServices())));
+                            kept.services.computeIfAbsent(ProxyKind.of(template), _ -> new LastServices())).without(hidden));
         };
     }
 
@@ -211,7 +212,8 @@ public final class TemplateModelBuilder {
                         && mayBeAskedDirectly(service)
                 ? directHost(service)
                 : "";
-        SiteModel site = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
+        SiteModel written = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
+SiteModel site = routers.restrictions().closesInHaproxy(service) ? written.closedInHaproxy() : written;
         RoutersModel own = new RoutersModelFactory(settings.traefik(), routers, rules).of(service, site, directHost);
         return last.models()
                 .of(service.name(), List.of(plan, directHost, site, own), () -> service(plan, directHost, site, own));

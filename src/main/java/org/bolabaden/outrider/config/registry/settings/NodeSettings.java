@@ -211,8 +211,7 @@ public record NodeSettings(
      * @param config the file or directory that HAProxy is started with ({@code -f}); if empty, it is detected where
      *     possible
      * @param proxies the CIDR ranges whose connections to http services begin with a PROXY protocol header
-     * @param trustedProxies the CIDR ranges whose X-Forwarded-For and X-Real-Ip are passed on; if absent, those of
-     *     every client are
+     * @param trustedProxies the CIDR ranges whose X-Forwarded-For and X-Real-Ip are passed on; empty if the key is not set
      * @param followed whether its backends become services
      * @param observed whether Outrider only says what it would change
      */

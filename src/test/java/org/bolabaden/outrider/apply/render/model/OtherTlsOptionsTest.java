@@ -70,7 +70,7 @@ class OtherTlsOptionsTest {
                 List.of(),
                 Set.of(),
                 Map.of(),
-                new HostMatcherSyntaxSelector(List.of(secure), TraefikVersion.parse(release)));
+                new HostMatcherSyntaxSelector(List.of(secure), TraefikVersion.parse(release)), SiteRestrictions.NONE);
     }
 
     private static HopModel.Refusal refusal(String release) {

@@ -89,8 +89,8 @@ public final class HaproxySchema {
     private static final Key<List<String>> TRUSTED_PROXIES = Key.optional(
             "trusted_proxies",
             new ListSchema<>(AccessControlSchema.ADDRESS, 0, "a list of addresses such as [10.8.0.0/24], or []"),
-            "The proxies in front of builtin:haproxy-http, or [] for none. HAProxy replaces the X-Forwarded-For and"
-                    + " X-Real-Ip of all other clients. Default: it passes on what every client sends.");
+            "The proxies in front of builtin:haproxy-http. HAProxy removes the forwarded headers of all other clients,"
+                    + " such as X-Forwarded-For and X-Real-Ip. Default: [], which trusts none.");
 
     static final Schema<Haproxy> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping such as {socket: /run/haproxy/admin.sock}",

@@ -45,7 +45,7 @@ public final class ConfigurationWarnings {
                 .ifPresent(dns -> warnings.check(
                         dns.withdrawal(), PeerList.of(settings, registry).size() + 1));
         settings.peers().store().ifPresent(store -> warnings.check(store, registry));
-        warnings.check(settings, registry.services().values());
+        
         CertificateSettingsWarnings.report(settings, registry, warnings::warn);
         UnsupportedProxySettingWarnings.report(settings, registry.services().values(), warnings::warn);
         if (settings.discovery().isEmpty()) {
@@ -73,34 +73,6 @@ public final class ConfigurationWarnings {
                             + " and write 'master_socket: /run/haproxy/master.sock' below 'haproxy:' in watcher.yaml");
         }
         return List.copyOf(warnings.lines);
-    }
-
-    private void check(NodeSettings settings, Collection<Service> services) {
-        Set<String> inputs =
-                settings.templates().stream().map(NodeSettings.Template::kind).collect(Collectors.toSet());
-        NodeSettings.Traefik traefik = settings.traefik();
-        if (inputs.contains("builtin:traefik-http")
-                && settings.discovery().isEmpty()
-                && traefik.api().isEmpty()
-                && traefik.metrics().isEmpty()) {
-            warn(
-                    "traefik.api",
-                    "is not set, so routers from labels are not seen, and Outrider may bypass their authentication"
-                            + " or an entry point's mTLS; write 'traefik: {api: \"http://127.0.0.1:8080\"}'"
-                            + " in watcher.yaml, with the address of Traefik's API");
-        }
-        if (inputs.contains("builtin:haproxy-http")) {
-            services.stream()
-                    .filter(service -> service.middlewares()
-                            .filter(named -> !named.isEmpty())
-                            .isPresent())
-                    .forEach(service -> warn(
-                            service.section().key() + "." + service.name() + ".middlewares",
-                            "work only in Traefik, and HAProxy serves " + service.name() + " without "
-                                    + service.middlewares().orElse(List.of())
-                                    + "; use only the template builtin:traefik-http, or keys that both"
-                                    + " proxies support, such as basic_auth"));
-        }
     }
 
     private void check(NotificationReceiver receiver, Registry registry) {

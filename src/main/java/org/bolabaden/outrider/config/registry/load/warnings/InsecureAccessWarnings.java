@@ -39,7 +39,7 @@ public final class InsecureAccessWarnings {
         InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
         warnings.checkApi();
         warnings.checkPeers(registry);
-        warnings.checkForwardedHeaders();
+        
         if (distribution.method() != DistributionSettings.Method.NONE
                 && settings.registryMay().isEmpty()) {
             warnings.warn(
@@ -100,17 +100,6 @@ public final class InsecureAccessWarnings {
                                             + " or make this node reject routes"
                                     : "")
                             + "; expected a file with a token that is the same on all nodes");
-        }
-    }
-
-    private void checkForwardedHeaders() {
-        if (settings.haproxy().trustedProxies().isEmpty()
-                && settings.templates().stream()
-                        .anyMatch(template -> template.kind().equals("builtin:haproxy-http"))) {
-            warn(
-                    "haproxy.trusted_proxies",
-                    "is not set, so any client can give applications a false address in X-Forwarded-For or X-Real-Ip,"
-                            + " and bypass their IP allowlists; expected the addresses of the proxies in front of HAProxy, or []");
         }
     }
 

@@ -13,6 +13,9 @@ public final class SafeDefaults {
 
     public static List<ClosedByDefault> closedIn(NodeSettings settings, Registry registry) {
         List<ClosedByDefault> closed = new ArrayList<>();
+        closed.addAll(ListedSiteDefaults.ofForwardedHeaders(settings));
+        closed.addAll(ListedSiteDefaults.ofMiddlewares(settings, registry));
+closed.addAll(ListedSiteDefaults.ofUnreadLabels(settings, registry));
         return closed;
     }
 }

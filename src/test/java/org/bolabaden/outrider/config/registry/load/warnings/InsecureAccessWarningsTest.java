@@ -39,8 +39,6 @@ class InsecureAccessWarningsTest {
                 "# defaults                                                                       | none |",
                 "api: {listen: '127.0.0.1:1', token_file: t}                                       | git  | registry_may",
                 "registry_may: everything                                                          | git  |",
-                "templates: [{input: 'builtin:haproxy-http', output: a.cfg}]                        | none | haproxy.trusted_proxies",
-                "{templates: [{input: 'builtin:haproxy-http', output: a.cfg}], haproxy: {trusted_proxies: []}} | none |",
                 "registry_may: nothing                                                             | rsync |",
                 "api: {listen: '10.8.0.1:1', token_file: t}                                        | none | peers.token_file",
                 "{api: {listen: '10.8.0.1:1', token_file: t}, peers: {token_file: p}}              | none |",

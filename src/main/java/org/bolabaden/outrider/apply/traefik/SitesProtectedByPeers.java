@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.peers.ProtectedSites;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.Service;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.util.Comparator;
+/** The sites that this node would serve round the access control of another node's Traefik. Pure. */
+record SitesProtectedByPeers(Map<NodeName, ProtectedSites> byNode) {
+    static final SitesProtectedByPeers NONE = new SitesProtectedByPeers(Map.of());
+
+    /**
+     * The protected requests of one site.
+     *
+     * @param rules empty if all are protected
+     */
+    record Protection(NodeName node, List<String> rules) {
+
+        ClosedByDefault closed(Service service) {
+            return new ClosedByDefault(
+                    service.name().value(),
+                    service.name() + " is served" + (rules.isEmpty() ? "" : " in full") + " only by " + node,
+                    "a router there has access control, which the other nodes would bypass",
+                    "In services.yaml, give the service basic_auth or forward_auth, or 'middlewares: []' if it is public.");
+        }
+    }
+
+    Optional<Protection> of(Service service) {
+        // A request to a URL passes the routers of its node.
+        if (byNode.isEmpty() || service.backends().stream().allMatch(backend -> backend.url().isPresent())) {
+            return Optional.empty();
+        }
+        return byNode.entrySet().stream()
+                .flatMap(peer -> Stream.ofNullable(peer.getValue().byService().get(service.name().value()))
+                        .map(rules -> new Protection(peer.getKey(), arePortable(rules) ? rules : List.of())))
+                .sorted(Comparator.comparing((Protection one) -> !one.rules().isEmpty()).thenComparing(Protection::node))
+                .reduce((first, next) -> first.rules().isEmpty()
+                        ? first
+                        : new Protection(first.node(), Stream.concat(first.rules().stream(), next.rules().stream()).distinct().toList()));
+    }
+
+    /** Returns true if these rules are valid, and have no value that may be a secret. */
+    static boolean arePortable(List<String> rules) {
+        return rules.stream().allMatch(rule -> Rule.fault(rule, Protocol.HTTP).isEmpty() && TraefikRuleRedactor.of(rule).equals(rule));
+    }
+}

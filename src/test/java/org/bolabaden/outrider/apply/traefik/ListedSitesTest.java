@@ -1,0 +1,207 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeEach;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.time.Instant;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.fleet.peers.ProtectedSites;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.net.URI;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+/** A site of services.yaml is no way round access control that this node cannot see, or cannot enforce. */
+class ListedSitesTest {
+    private static final String HOST = "app.example.org";
+    private static final String RULE = "Host(`" + HOST + "`)";
+    private static final String ADMIN = RULE + " && PathPrefix(`/admin`)";
+    private static final String TRAEFIK = "builtin:traefik-http";
+    private static final String HAPROXY = "builtin:haproxy-http";
+    private static final String CLOSED = "deny_status 503";
+    private static final String AUTH = "forward_auth: {url: 'http://node1:9091/'}, ";
+
+    @TempDir
+    Path directory;
+
+    private String site = "";
+    private String backend = "node1:80";
+    private String services = "";
+    private String watcher = "";
+    private LiveRouterPlanner planner;
+
+    private String render(String template) throws Exception {
+        Files.createDirectories(directory.resolve("traefik"));
+        Files.writeString(directory.resolve("services.yaml"),
+                "nodes: {node1: {}, node2: {}}\nhttp: {%s: {%sbackends: [%s]}}\n%s".formatted(HOST, site, backend, services));
+        Files.writeString(directory.resolve("watcher.yaml"),
+                "node: node1\nstate_dir: .\ntemplates: [{input: '%s', output: traefik/ours.yaml}]\n%s".formatted(template, watcher));
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        Registry registry = files.registry(settings);
+        Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
+                .collect(Collectors.toMap(Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
+        Plan plan = Planner.plan(1, PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH)).plan();
+        planner = LiveRouterPlanner.readOnce(settings, registry);
+        Template only = settings.templates().getFirst();
+        return new Renderer().render(only.input(), TemplateModelBuilder.of(settings, "1", plan, planner).apply(only));
+    }
+
+    private List<Integer> priorities(String template) throws Exception {
+        return FileConfigParser.read("ours.yaml", render(template)).http().routers().values().stream()
+                .filter(router -> !router.name().startsWith(":"))
+                .map(router -> router.priority() == 0 ? router.ruleText().length() : router.priority())
+                .toList();
+    }
+
+    private void usersRouter(String rule, String more) throws IOException {
+        Files.writeString(Files.createDirectories(directory.resolve("traefik")).resolve("own.yaml"), """
+                http:
+                  routers: {own: {rule: "%s", service: noop@internal, %s}}
+                  middlewares: {login: {basicAuth: {users: ["me:x"]}}, bans: {plugin: {bouncer: {}}}}
+                """.formatted(rule, more));
+    }
+
+    private void node2Protects(String... rules) throws IOException {
+        NodeName node = new NodeName("node2");
+        NodeReport report = new NodeReport(node, "1", "1", Instant.EPOCH, Optional.empty(), 0, Map.of(), LocalDrains.NONE, Map.of(), Map.of())
+                .withProtectedSites(new ProtectedSites(Map.of(HOST, List.of(rules))));
+        PeerReportsFile.in(directory).write(Peers.NONE.following(Map.of(node, URI.create("http://node2:9180")), Map.of(node, report), false, Instant.EPOCH));
+        backend = "node2:80";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "cache: 'static, 1m', ", "aliases: ['*.example.org'], ", "paths: [/api], ", "max_body: 1MB, ", "rate_limit: 5/1s, ", "allow: [10.0.0.0/8], ", "middlewares: [zip@docker], "})
+    void withoutTheApiEveryRouterRanksBelowEveryLabel(String keys) throws Exception {
+        site = keys;
+        watcher = "traefik: {http_entrypoint: web, https_entrypoint: websecure}";
+
+        assertThat(priorities(TRAEFIK)).isNotEmpty().allMatch(priority -> priority < -1_000);
+        assertThat(render(TRAEFIK)).doesNotContain("app.node1.");
+    }
+
+    @Test
+    void theRoutersStayAboveACatchAllOfTheUsersFiles() throws Exception {
+        usersRouter("HostRegexp(`.+`)", "priority: 10");
+
+        assertThat(priorities(TRAEFIK)).containsExactly(11);
+    }
+
+    @Test
+    void aCopyOfTheTemplateThatWritesNoNegativePriorityGetsALowOne() throws Exception {
+        Files.writeString(directory.resolve("copy.tmpl"), Renderer.source(TRAEFIK).replace("riority != 0", "riority > 0"));
+
+        assertThat(priorities("copy.tmpl")).containsExactly(3);
+    }
+
+    @Test
+    void aSiteThatIsDeclaredOpenKeepsItsPerNodeNameAndTiesWithNoLabel() throws Exception {
+        site = "middlewares: [], ";
+
+        assertThat(render(TRAEFIK)).contains("app.node1.example.org", "priority: " + (RULE.length() - 1));
+    }
+
+    @Test
+    void aSitesOwnAuthenticationGivesWayToNoUnseenLabel() throws Exception {
+        site = AUTH;
+
+        assertThat(priorities(TRAEFIK)).containsExactly(RULE.length() + 1);
+    }
+
+    @Test
+    void aMiddlewareForAllServicesDoesNotReplaceALogin() throws Exception {
+        usersRouter(RULE, "middlewares: [login]");
+        watcher = "traefik: {middlewares: [bans]}";
+
+        assertThat(priorities(TRAEFIK)).isEmpty();
+        assertThat(planner.protectedSites().byService()).isEqualTo(Map.of(HOST, List.of()));
+    }
+
+    @Test
+    void thePeersAreToldOfProtectedPathsButOfNoSecret() throws Exception {
+        usersRouter(ADMIN, "middlewares: [login]");
+        render(TRAEFIK);
+        assertThat(planner.protectedSites().byService()).isEqualTo(Map.of(HOST, List.of(ADMIN)));
+
+        assertThat(SitesProtectedByPeers.arePortable(List.of(ADMIN + " && Header(`Key`, `secret`)"))).isFalse();
+    }
+
+    @Test
+    void aLoginOnAnotherNodeClosesTheSiteInEveryTemplate() throws Exception {
+        Files.writeString(directory.resolve("own.tmpl"), "{#for service in http}{service.name}{/for}");
+        assertThat(render("own.tmpl")).contains(HOST);
+        assertThat(render(HAPROXY)).doesNotContain(CLOSED);
+
+        node2Protects();
+
+        assertThat(render("own.tmpl")).doesNotContain(HOST);
+        assertThat(render(HAPROXY)).contains(CLOSED);
+        assertThat(priorities(TRAEFIK)).isEmpty();
+        assertThat(planner.closed()).singleElement().extracting(ClosedByDefault::line).asString().contains("only by node2", "'middlewares: []'");
+        assertThat(planner.protectedSites()).as("what it tells the others").isEqualTo(ProtectedSites.NONE);
+    }
+
+    @Test
+    void aLoginHereHidesTheSiteFromTheUsersOwnTemplate() throws Exception {
+        Files.writeString(directory.resolve("own.tmpl"), "{#for service in http}{service.name}{/for}");
+        usersRouter(ADMIN, "middlewares: [login]");
+
+        assertThat(render("own.tmpl")).doesNotContain(HOST);
+    }
+
+    @Test
+    void protectedPathsOfAnotherNodeLeaveTraefikTheOthers() throws Exception {
+        node2Protects(ADMIN);
+
+        assertThat(render(TRAEFIK)).contains("&& !(" + ADMIN + ")");
+        assertThat(render(HAPROXY)).contains(CLOSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"middlewares: [], ", AUTH})
+    void servicesYamlDecidesOverALoginOnAnotherNode(String keys) throws Exception {
+        node2Protects();
+        site = keys;
+
+        assertThat(priorities(TRAEFIK)).isNotEmpty();
+        assertThat(render(HAPROXY)).doesNotContain(CLOSED);
+    }
+
+    @Test
+    void haproxyClosesASiteWithMiddlewaresUnlessAllAreHarmless() throws Exception {
+        site = "middlewares: [zip@file, login@file], ";
+        services = "discovery: {harmless: [zip]}";
+        assertThat(render(HAPROXY)).contains(CLOSED);
+
+        site = "middlewares: [zip@file], ";
+        assertThat(render(HAPROXY)).doesNotContain(CLOSED);
+    }
+}
