@@ -44,6 +44,7 @@ final class CircularDependencyCallbacks {
                 () -> stages().planner().replan(),
                 this::onPeerRoutes,
                 () -> stages().certificates().peersChanged(),
+                () -> stages().outputs().renderSoon(),
                 lifecycle::followMembership);
     }
 

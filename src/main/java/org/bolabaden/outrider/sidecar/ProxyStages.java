@@ -7,6 +7,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
@@ -55,8 +56,13 @@ record ProxyStages(
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.registerUp(context.meters()));
         Runnable render = () -> stages.get().outputs().renderSoon();
-        LiveRouterPlanner routerPlanner =
-                LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
+        Supplier<Peers> peers = configuration.peers().known(configuration.running());
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.following(
+                configuration.poller().health(),
+                configuration::running,
+                () -> peers.get().protectedSites(),
+                render,
+                events);
         TraefikMetricsExporter traefikMetrics = new TraefikMetricsExporter(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),

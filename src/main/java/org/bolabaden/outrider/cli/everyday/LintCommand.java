@@ -181,7 +181,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = BackendHealthSnapshot.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings);
+        LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(settings, registry);
         Function<Template, TemplateModel> models =
                 TemplateModelBuilder.of(settings, registry.version(), plan, routerPlanner);
         warn(routerPlanner.notes());
@@ -260,7 +260,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
         Map<String, String> bySubject = new LinkedHashMap<>();
         byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
         if (where.equals(configOption())) {
-            Stream.of(CauseKind.CLOSED_BY_DEFAULT, CauseKind.GUARDS).flatMap(kind -> sidecarCauses(settings, kind))
+            Stream.of(CauseKind.CLOSED_BY_DEFAULT, CauseKind.GUARDS)
+                    .flatMap(kind -> sidecarCauses(settings, kind))
                     .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
         }
         return bySubject.values();

@@ -1,11 +1,9 @@
 package org.bolabaden.outrider.cli.nodes;
 
-import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
-import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
-import java.time.Instant;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,11 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
+import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.observe.Event;
@@ -70,10 +70,23 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
             Registry registry = files().registry(settings);
             NodeName self = registry.nameOf(settings.node());
             SavedRouting saved = settings.discovery().isEmpty() ? SavedRouting.NONE : saved(settings);
-boolean hasDocker = settings.discovery().flatMap(discovery -> discovery.docker()).isPresent();
-return new ChangedDefault.Node(self.value(), settings, registry, hasDocker ? SharedName.of(saved, self) : List.of(), hasDocker ? new DockerApi(docker).containers() : List.of(),
- LessProtectedCopies.of(saved, registry, self, Instant.now()),
- SitesThatTurnPrivate.of(settings, registry, saved, LocalInterfaceAddresses.read().all(), PeerReportsFile.in(settings.stateDir()).read(), List.of(publicNodes.split(",", -1))));
+            boolean hasDocker = settings.discovery()
+                    .flatMap(discovery -> discovery.docker())
+                    .isPresent();
+            return new ChangedDefault.Node(
+                    self.value(),
+                    settings,
+                    registry,
+                    hasDocker ? SharedName.of(saved, self) : List.of(),
+                    hasDocker ? new DockerApi(docker).containers() : List.of(),
+                    LessProtectedCopies.of(saved, registry, self, Instant.now()),
+                    SitesThatTurnPrivate.of(
+                            settings,
+                            registry,
+                            saved,
+                            LocalInterfaceAddresses.read().all(),
+                            PeerReportsFile.in(settings.stateDir()).read(),
+                            List.of(publicNodes.split(",", -1))));
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.cli.nodes.ChangedDefault.Finding;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
@@ -12,7 +13,6 @@ import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
-import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** Finds a node's copies that would be closed because a copy on another node has stricter access control. Pure. */
 final class LessProtectedCopies {

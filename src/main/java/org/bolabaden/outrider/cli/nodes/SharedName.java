@@ -61,7 +61,7 @@ record SharedName(RouteClaim claim, Optional<String> service, List<NodeName> poo
 
     /** Returns true if the container gets the name's clients: by its own labels, or by a file's router to its service. */
     boolean leadsTo(Container container) {
-        
+
         return LabelledNames.of(container).make(claim)
                 || service.map(name -> CopySettingKeys.ofService(name + "@" + LabelConfigParser.PROVIDER))
                         .filter(OutriderLabels.read(List.of(container)).routers()::containsKey)

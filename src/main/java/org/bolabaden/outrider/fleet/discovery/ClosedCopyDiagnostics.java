@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import org.bolabaden.outrider.support.cause.Condition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** Reports the copies that are closed because another copy has stricter access control. Pure. */
@@ -61,7 +61,9 @@ record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {
     }
 
     private String service(RouteClaim claim) {
-        return route(claim).map(route -> route.name().value()).orElse(claim.host().sample());
+        return route(claim)
+                .map(route -> route.name().value())
+                .orElse(claim.host().sample());
     }
 
     /** Returns the route that gets the copy's requests. */

@@ -117,8 +117,10 @@ public record ConfigWithDiscoveredServices(
     public Stream<Event> eventsSince(ConfigWithDiscoveredServices before) {
         List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
         AccessControlMismatch.events(before.shared.routes(), shared.routes()).forEach(events::add);
-        new ClosedCopyDiagnostics(this).eventsSince(new ClosedCopyDiagnostics(before)).forEach(events::add);
- HopChangeEvents.between(before.hops(), hops()).forEach(events::add);
+        new ClosedCopyDiagnostics(this)
+                .eventsSince(new ClosedCopyDiagnostics(before))
+                .forEach(events::add);
+        HopChangeEvents.between(before.hops(), hops()).forEach(events::add);
         events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
         return events.stream();
     }
@@ -196,11 +198,7 @@ public record ConfigWithDiscoveredServices(
                         .toList(),
                 fault,
                 routeCounts,
-                Stream.of(
-                                remedies.map(traefik -> traefik.lines(choices))
-                                        .orElse(List.of()),
-                                refused,
-                                moreRemedies)
+                Stream.of(remedies.map(traefik -> traefik.lines(choices)).orElse(List.of()), refused, moreRemedies)
                         .flatMap(List::stream)
                         .toList(),
                 hops(),

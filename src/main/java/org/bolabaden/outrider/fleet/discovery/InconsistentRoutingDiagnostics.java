@@ -29,7 +29,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
                         new ClosedCopyDiagnostics(discovered).causes(now),
- new TlsOptionsMismatchDiagnostics(
+                        new TlsOptionsMismatchDiagnostics(
                                         self, discovered.input().routesByNode(), now)
                                 .all(),
                         EntryPointMismatchDiagnostics.among(discovered.input()).causes(now),

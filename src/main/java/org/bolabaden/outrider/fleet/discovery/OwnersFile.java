@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.HostName;
@@ -29,7 +29,8 @@ public record OwnersFile(
         Optional<NodeName> self,
         Map<NodeName, Instant> dead,
         Map<String, Instant> pools,
-        Optional<Set<String>> formerPools, Map<NodeName, NodeExposure> exposures) {
+        Optional<Set<String>> formerPools,
+        Map<NodeName, NodeExposure> exposures) {
     private static final String NAME = "owners.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
@@ -38,18 +39,20 @@ public record OwnersFile(
             Optional<String> node,
             Map<String, Instant> dead,
             Map<String, Instant> pools,
-            Optional<List<String>> formerPools, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposure> exposures)
+            Optional<List<String>> formerPools,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposure> exposures)
             implements JsonRecord {
         OwnersFile toOwners() {
             Map<NodeName, Instant> deaths = new TreeMap<>();
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
             Map<NodeName, NodeExposure> byNode = new TreeMap<>();
- exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure));
- return new OwnersFile(
+            exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure));
+            return new OwnersFile(
                     node.filter(HostName::isValid).map(NodeName::new),
                     deaths,
                     new TreeMap<>(pools),
-                    formerPools.map(Set::copyOf), byNode);
+                    formerPools.map(Set::copyOf),
+                    byNode);
         }
     }
 
@@ -67,13 +70,14 @@ public record OwnersFile(
         Map<String, Instant> deaths = new TreeMap<>();
         dead.forEach((node, alive) -> deaths.put(node.value(), alive));
         Map<String, NodeExposure> byName = new TreeMap<>();
- exposures.forEach((node, exposure) -> byName.put(node.value(), exposure));
- FILE.write(
+        exposures.forEach((node, exposure) -> byName.put(node.value(), exposure));
+        FILE.write(
                 stateDirectory.resolve(NAME),
                 new Stored(
                         self.map(NodeName::value),
                         deaths,
                         new TreeMap<>(pools),
-                        formerPools.map(ids -> ids.stream().sorted().toList()), byName));
+                        formerPools.map(ids -> ids.stream().sorted().toList()),
+                        byName));
     }
 }

@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.fleet.docker;
 
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 
 /** What the labels of some containers ask for, in the texts of {@link OutriderLabels#requests}. Pure. */
 public record LabelledNames(Set<String> requests) {
@@ -49,7 +49,9 @@ public record LabelledNames(Set<String> requests) {
 
     /** Returns true if these labels make the claim. */
     public boolean make(RouteClaim claim) {
-        String requester = claim.source() == RouteClaim.Source.OUTRIDER ? claim.id() : claim.requester().name();
+        String requester = claim.source() == RouteClaim.Source.OUTRIDER
+                ? claim.id()
+                : claim.requester().name();
         return include(requester, claim.host().text());
     }
 }

@@ -46,7 +46,7 @@ public final class OutriderLabels {
     private static final String TCP = "outrider.tcp";
     private static final String PUBLIC_TCP = "outrider.tcp.public";
     private static final String PUBLIC = "outrider.public";
- private static final String HTTP = "outrider.http";
+    private static final String HTTP = "outrider.http";
     private static final String COPIES = "outrider.copies";
     private static final String CHECK = "outrider.check";
     private static final String ENABLE = "outrider.enable";
@@ -157,7 +157,8 @@ public final class OutriderLabels {
         return !label.startsWith("outrider.")
                 || label.equals(TCP)
                 || label.equals(PUBLIC_TCP)
-                || label.equals(HTTP) || (label.equals(PUBLIC) && value.matches("(?i)true|false"))
+                || label.equals(HTTP)
+                || (label.equals(PUBLIC) && value.matches("(?i)true|false"))
                 || (label.equals(CHECK) && HealthCheckLabels.isValid(value))
                 || (label.equals(COPIES) && CopyPolicy.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));

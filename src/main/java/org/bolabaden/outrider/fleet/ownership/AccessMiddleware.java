@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.Comparator;
-import java.util.List;
 
 /**
  * One middleware that may keep a client out. It shows no settings, and copies of an application may have their own
@@ -16,7 +15,8 @@ public record AccessMiddleware(String kind, String name, String fingerprint) imp
      * Stands among the access middlewares of an HTTPS route whose container is also reached by plain HTTP, without one
      * of them.
      */
-    public static final AccessMiddleware BYPASSED_BY_PLAIN_HTTP = new AccessMiddleware("bypassed by plain HTTP", "", "");
+    public static final AccessMiddleware BYPASSED_BY_PLAIN_HTTP =
+            new AccessMiddleware("bypassed by plain HTTP", "", "");
 
     /** Returns true if it certainly refuses a client without credentials. */
     public boolean asksForPassword() {

@@ -1,14 +1,15 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import java.util.regex.Pattern;
-import java.util.Optional;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+
 /**
  * Decides which copies on other nodes this node gives only to private clients. Pure.
  *
@@ -43,8 +44,11 @@ public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, L
     /** Returns true if only private clients of this node may reach the owner's copy of the host. */
     public boolean withholds(NodeName owner, String host) {
         return !owner.equals(self)
-                && ((isPrivateName(host) && byNode.size() > 1) || (isPublic(self)
-                                && of(owner).filter(its -> its.keepsPrivate(host)).isPresent()));
+                && ((isPrivateName(host) && byNode.size() > 1)
+                        || (isPublic(self)
+                                && of(owner)
+                                        .filter(its -> its.keepsPrivate(host))
+                                        .isPresent()));
     }
 
     /**
@@ -67,7 +71,8 @@ public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, L
         return Stream.concat(
                         AddressRange.PRIVATE.stream(),
                         nodeAddresses.stream()
-                                .filter(node -> !AddressRange.areWith(InetAddress.ofLiteral(node), AddressRange.PRIVATE)))
+                                .filter(node ->
+                                        !AddressRange.areWith(InetAddress.ofLiteral(node), AddressRange.PRIVATE)))
                 .toList();
     }
 

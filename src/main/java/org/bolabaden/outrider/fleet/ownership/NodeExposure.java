@@ -2,13 +2,14 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import org.bolabaden.outrider.support.names.PublicAddressClassifier;
-import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.stream.Stream;
-import java.net.Inet4Address;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
+
 /**
  * Whether clients on the internet are meant to reach a node and its sites. Each node reports its own.
  *

@@ -1,9 +1,8 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import org.bolabaden.outrider.config.registry.values.HostPattern;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
  * A container's claim to a host name that was refused, so that other nodes send it no clients.
@@ -90,7 +89,7 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
     }
 
     public static RejectedHostNameClaim contested(RouteClaim claim, RouteClaim holder, AbsentNodes nodes) {
-        
+
         String remedy = nodes.isDead(holder.node())
                 ? ". " + holder.node()
                         + " is dead, but a name with access control does not fail over to a container that already"
@@ -105,8 +104,6 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
                         + holder.description()
                         + ", which keeps the name" + remedy);
     }
-
-    
 
     /** Refuses the part of a claim that is about plain HTTP. */
     static RejectedHostNameClaim contestedForPlainHttp(RouteClaim claim, RouteClaim holder) {

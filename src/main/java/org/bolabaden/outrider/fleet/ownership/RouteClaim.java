@@ -1,9 +1,7 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -16,6 +14,7 @@ import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -149,12 +148,15 @@ public record RouteClaim(
         }
 
         private boolean lacksListOf(AccessControl other) {
-            return other.limitsAddresses() && (allowed.isEmpty() || !allowed.stream().allMatch(other::allows));
+            return other.limitsAddresses()
+                    && (allowed.isEmpty() || !allowed.stream().allMatch(other::allows));
         }
 
         private boolean allows(String range) {
             return allowed.contains(range)
-                    || AddressRange.parse(range).filter(one -> one.isWithin(allowed)).isPresent();
+                    || AddressRange.parse(range)
+                            .filter(one -> one.isWithin(allowed))
+                            .isPresent();
         }
 
         boolean limitsAddresses() {
@@ -167,7 +169,8 @@ public record RouteClaim(
             }
             List<AccessMiddleware> lacking = new ArrayList<>(other.named);
             lacking.remove(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP);
-            named.forEach(own -> lacking.stream().filter(own::isLike).findFirst().ifPresent(lacking::remove));
+            named.forEach(
+                    own -> lacking.stream().filter(own::isLike).findFirst().ifPresent(lacking::remove));
             return !lacking.isEmpty();
         }
 

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import org.bolabaden.outrider.config.registry.values.HostPattern;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim.Sharing;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim.Source;
 
@@ -34,10 +34,12 @@ public record StricterCopyRule(
                 .filter(claim -> claim.hasHost() && claim.sharing() != Sharing.LOCAL_ONLY)
                 .toList();
         Map<RouteClaim, RejectedHostNameClaim> closed = new HashMap<>();
- List<HostPattern> patterns = protectedPatterns();
+        List<HostPattern> patterns = protectedPatterns();
         for (List<RouteClaim> ofHost :
                 shared.stream().collect(Collectors.groupingBy(RouteClaim::host)).values()) {
-            ofHost.forEach(claim -> refusal(claim, ofHost).or(() -> belowPattern(claim, patterns)).ifPresent(refusal -> closed.put(claim, refusal)));
+            ofHost.forEach(claim -> refusal(claim, ofHost)
+                    .or(() -> belowPattern(claim, patterns))
+                    .ifPresent(refusal -> closed.put(claim, refusal)));
         }
         List<RejectedHostNameClaim> running = closed.values().stream()
                 .filter(refusal -> refusal.claim().runs() && refusal.claim().source() != Source.OUTRIDER)
@@ -54,7 +56,8 @@ public record StricterCopyRule(
 
     private List<HostPattern> protectedPatterns() {
         return rules.registry().services().values().stream()
-                .filter(listed -> listed.site().isProtected() && listed.site().reach().paths().isEmpty())
+                .filter(listed -> listed.site().isProtected()
+                        && listed.site().reach().paths().isEmpty())
                 .flatMap(listed -> listed.hosts().stream())
                 .filter(HostPattern::isWild)
                 .toList();
@@ -63,7 +66,9 @@ public record StricterCopyRule(
     /** A label outranks a pattern of services.yaml, so it needs access control of its own, or an entry there. */
     private Optional<RejectedHostNameClaim> belowPattern(RouteClaim claim, List<HostPattern> patterns) {
         return patterns.stream()
-                .filter(pattern -> !claim.isProtected() && !claim.isPassthrough() && pattern.takes(claim.host().text()))
+                .filter(pattern -> !claim.isProtected()
+                        && !claim.isPassthrough()
+                        && pattern.takes(claim.host().text()))
                 .findFirst()
                 .filter(_ -> !rules.registry().discovery().hasEntry(claim.host())
                         && rules.whyNot(claim.host().text(), claim.node()).isEmpty())

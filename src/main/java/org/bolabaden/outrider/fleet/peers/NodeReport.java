@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -56,6 +56,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
  * @param containerNames the containers behind its copies; earlier releases tell none
  * @param ejected the services whose copy it has taken out for failed requests. Its peers only show that
+ * @param protectedSites the sites of services.yaml that its Traefik protects; earlier releases tell none
  */
 public record NodeReport(
         NodeName node,
@@ -82,7 +83,9 @@ public record NodeReport(
         Optional<HolderReport> holders,
         List<AlertDeliveryReport> receivers,
         ContainerNamesByService containerNames,
-        Set<String> ejected, Optional<NodeExposure> exposure) {
+        Set<String> ejected,
+        Optional<NodeExposure> exposure,
+        ProtectedSites protectedSites) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -130,7 +133,9 @@ public record NodeReport(
                 Optional.empty(),
                 List.of(),
                 ContainerNamesByService.NONE,
-                Set.of(), Optional.empty());
+                Set.of(),
+                Optional.empty(),
+                ProtectedSites.NONE);
     }
 
     /**
@@ -170,6 +175,11 @@ public record NodeReport(
     /** Returns a copy in which the node has ejected its copies of these services. */
     public NodeReport withEjected(Set<String> services) {
         return NodeReportBuilder.of(this, copy -> copy.ejected = services);
+    }
+
+    /** Returns a copy with these protected sites. */
+    public NodeReport withProtectedSites(ProtectedSites sites) {
+        return NodeReportBuilder.of(this, copy -> copy.protectedSites = sites);
     }
 
     /** Returns a copy with these holders. */

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -38,12 +38,13 @@ final class NodeReportBuilder {
     HostOwnershipTimestampReport ages;
     List<SiteRequestPathFault> faults;
     GoneReport gone;
- Optional<NodeExposure> exposure;
+    Optional<NodeExposure> exposure;
     List<String> addresses;
     Set<String> interfaces;
     Optional<HolderReport> holders;
     ContainerNamesByService containerNames;
     Set<String> ejected;
+    ProtectedSites protectedSites;
     List<AlertDeliveryReport> receivers;
 
     private NodeReportBuilder(NodeReport original) {
@@ -61,12 +62,13 @@ final class NodeReportBuilder {
         ages = original.ages();
         faults = original.faults();
         gone = original.gone();
- exposure = original.exposure();
+        exposure = original.exposure();
         addresses = original.addresses();
         interfaces = original.interfaces();
         holders = original.holders();
         containerNames = original.containerNames();
         ejected = original.ejected();
+        protectedSites = original.protectedSites();
         receivers = original.receivers();
     }
 
@@ -99,6 +101,8 @@ final class NodeReportBuilder {
                 copy.holders,
                 copy.receivers,
                 copy.containerNames,
-                copy.ejected, copy.exposure);
+                copy.ejected,
+                copy.exposure,
+                copy.protectedSites);
     }
 }

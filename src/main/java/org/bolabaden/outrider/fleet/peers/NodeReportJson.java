@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -30,6 +29,7 @@ import org.bolabaden.outrider.fleet.docker.ContainerSummary;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
@@ -88,15 +88,17 @@ public record NodeReportJson(
         Optional<RouteHolderElectionReportJson> holders,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AlertDeliveryReportJson> receivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected, Optional<NodeExposure> exposure)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected,
+        Optional<NodeExposure> exposure,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectedSite> protectedSites)
         implements JsonRecord {
     /** The path at which peers poll the report. */
     public static final String PATH = "/api/v1/local";
 
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MAX = 20_000;
-    private static final List<String> BOUNDED =
-            List.of("/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected");
+    private static final List<String> BOUNDED = List.of(
+            "/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected", "/protected_sites");
     // A node with more faults tells its peers the first ones, and shows all of them itself.
     private static final int MAX_FAULTS = 200;
     private static final int MAX_CONTAINERS = 2_000;
@@ -110,6 +112,8 @@ public record NodeReportJson(
     record Backends(int total, List<NotUp> notUp) {}
 
     record NotUp(String backend, String status) implements SkipIfInvalidRecord {}
+
+    record ProtectedSite(String service, List<String> rules) {}
 
     record FaultJson(
             String host,
@@ -215,7 +219,9 @@ public record NodeReportJson(
                 report.holders().map(RouteHolderElectionReportJson::of),
                 report.receivers().stream().map(AlertDeliveryReportJson::of).toList(),
                 Runs.of(report.containerNames()),
-                report.ejected().stream().sorted().toList(), report.exposure());
+                report.ejected().stream().sorted().toList(),
+                report.exposure(),
+                sorted(report.protectedSites().byService(), ProtectedSite::new));
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -307,7 +313,10 @@ public record NodeReportJson(
                 holders.map(RouteHolderElectionReportJson::toReport),
                 receivers.stream().map(AlertDeliveryReportJson::toReport).toList(),
                 Runs.toContainers(runs),
-                Set.copyOf(ejected), exposure);
+                Set.copyOf(ejected),
+                exposure,
+                new ProtectedSites(protectedSites.stream()
+                        .collect(Collectors.toMap(ProtectedSite::service, ProtectedSite::rules, (_, _) -> List.of()))));
     }
 
     private static String printable(String text) {

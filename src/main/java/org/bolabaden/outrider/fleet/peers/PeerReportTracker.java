@@ -27,7 +27,6 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
@@ -107,9 +106,11 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      * @param planner is run when the peers' drains change
      * @param routing is run when the peers, or the routes that they share, change
      * @param certificates is run when a peer's certificates change, or a peer begins or stops answering
+     * @param outputs is run when the sites that a peer protects change
      * @param registry is run every few seconds, since what the peers have told may end a hold
      */
-    public record Listeners(Runnable planner, Runnable routing, Runnable certificates, Runnable registry) {}
+    public record Listeners(
+            Runnable planner, Runnable routing, Runnable certificates, Runnable outputs, Runnable registry) {}
 
     /** Creates the stage with the peers' saved reports. It asks no peer yet. */
     public PeerReportTracker(
@@ -257,10 +258,9 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     /**
-     * Supplies the peers' drains. A plan may be made before this stage is configured, and then gets those that were
-     * saved.
+     * Supplies the peers. A plan may be made before this stage is configured, and then gets the saved reports.
      */
-    public Supplier<PeerDrainSupplier> drains(Configuration first) {
+    public Supplier<Peers> known(Configuration first) {
         Map<NodeName, URI> desired = PeerList.of(first.settings(), first.registry());
         Peers saved = Peers.NONE.following(desired, remembered, false, clock.instant());
         return () -> settings.isEmpty() ? saved : peers;
@@ -352,6 +352,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             keep();
             listeners.planner().run();
             listeners.routing().run();
+        }
+        if (!before.protectedSites().equals(after.protectedSites())) {
+            keep();
+            listeners.outputs().run();
         }
         if (!before.routesByNode().equals(after.routesByNode())
                 || !PeerLiveness.of(before).equals(PeerLiveness.of(after))

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -40,6 +41,14 @@ public record PeerReportsFile(Path path) {
      */
     public Map<NodeName, NodeReport> read() throws IOException {
         return FILE.read(path, Stored::toReports).orElse(Map.of());
+    }
+
+    /** Returns the sites that these peers last protected; none if the file cannot be read, which the sidecar reports. */
+    public Map<NodeName, ProtectedSites> protectedSites(Set<NodeName> peers) {
+        return FILE.readIfIntact(path, Stored::toReports)
+                .map(reports ->
+                        ProtectedSites.of(reports.values().stream().filter(report -> peers.contains(report.node()))))
+                .orElse(Map.of());
     }
 
     /**

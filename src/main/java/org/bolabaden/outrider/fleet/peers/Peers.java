@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Collection;
@@ -21,6 +20,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -292,6 +292,11 @@ public final class Peers implements PeerDrainSupplier {
         return all;
     }
 
+    /** Returns the sites that each peer protects, by its last report. */
+    public Map<NodeName, ProtectedSites> protectedSites() {
+        return ProtectedSites.of(byNode.values().stream().flatMap(peer -> peer.lastReport().stream()));
+    }
+
     /** Returns what the routing needs of the peers' reports. */
     public LatestPeerReports latestReports() {
         Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
@@ -311,7 +316,8 @@ public final class Peers implements PeerDrainSupplier {
                                         && peer.relay().isEmpty())
                                 .map(Peer::node)
                                 .collect(Collectors.toSet()))
-                .with(holders()).withExposures(exposures);
+                .with(holders())
+                .withExposures(exposures);
     }
 
     private PeerHolderReports holders() {

@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PrivatePassthroughNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PrivatePassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
@@ -31,10 +29,12 @@ import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
 import org.bolabaden.outrider.fleet.routing.services.RouteClaimOutcomes;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
@@ -46,7 +46,9 @@ record ClaimResolutionSteps(
         FleetRoutingInput input,
         PreviousRoutingState previous,
         Configuration configured,
-        ConfiguredNodes nodes, FleetExposure exposure, RoutingStepCache steps) {
+        ConfiguredNodes nodes,
+        FleetExposure exposure,
+        RoutingStepCache steps) {
 
     private record PassthroughServices(List<PassthroughService> services) {}
 
@@ -100,7 +102,12 @@ record ClaimResolutionSteps(
                     DiscoveredServicesMergeResult.of(configured.settings(), registry, mergeInput, choices, services),
                     labelled.names());
             return ConfigWithDiscoveredServices.of(
-                    labelled.configured(), mergeInput, choices, new PrivateSiteApplier(exposure, choices).addTo(shared), previous.state, input.now());
+                    labelled.configured(),
+                    mergeInput,
+                    choices,
+                    new PrivateSiteApplier(exposure, choices).addTo(shared),
+                    previous.state,
+                    input.now());
         });
     }
 
@@ -148,7 +155,8 @@ record ClaimResolutionSteps(
                             ownClassifier,
                             ranked,
                             TlsPassthroughDiscoveryAdapter.peers(all, choices, outages)
-                                    .closedTo(former).with(new PrivatePassthroughNames(exposure, rules)),
+                                    .closedTo(former)
+                                    .with(new PrivatePassthroughNames(exposure, rules)),
                             input.passthrough(),
                             input.now());
                 });

@@ -1,13 +1,11 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
@@ -22,12 +20,11 @@ import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.gone.GoneServicesResult;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -105,8 +102,8 @@ public final class FleetRoutingCalculator {
     /** Decides from the present input, and from what the last decision has left. */
     public static RoutingDecision decide(FleetRoutingInput input, PreviousRoutingState previous) {
         if (input.configured().settings().discovery().isEmpty()) {
- return RoutingWithoutDiscovery.decide(input, previous);
- }
+            return RoutingWithoutDiscovery.decide(input, previous);
+        }
         FormerPools pools = previous.formerPools.after(
                 previous.routes,
                 ConfiguredNodes.of(input.configured()).self(),
@@ -145,7 +142,8 @@ public final class FleetRoutingCalculator {
         HolderState holderState = holders(choices, claims, ranked.ranks(), nodes, notes);
         HolderOutcome holderOutcome = holderState.holders();
         FleetExposure exposure = exposure(choices, claims);
- ClaimResolutionSteps resolution = new ClaimResolutionSteps(input, previous, configured, configuredNodes, exposure, steps);
+        ClaimResolutionSteps resolution =
+                new ClaimResolutionSteps(input, previous, configured, configuredNodes, exposure, steps);
         HostNameOwners owners = resolution.owners(choices, claims, nodes, notes, holderOutcome);
         HolderState holders = holderState.promoting(owners.inheritedRanks(configuredNodes.self()));
         ServicesFromOutriderLabels labelled = resolution.labelled(ranked.all(), owners, holderOutcome, notes);
@@ -189,10 +187,17 @@ public final class FleetRoutingCalculator {
                 Optional.of(discovered),
                 steps.kept(),
                 previous.gone.after(gone, configuredNodes, now),
-                holders, exposure.byNode());
+                holders,
+                exposure.byNode());
         DiscoveryRoutingResult details = new DiscoveryRoutingResult(
                 input, discovered, labelled, served, passthrough, challenges, gone.own(), saved, next);
-        return new RoutingDecision(discovered.running(), planned, report, Optional.of(details), next, assembler.closed(exposure, claims, choices));
+        return new RoutingDecision(
+                discovered.running(),
+                planned,
+                report,
+                Optional.of(details),
+                next,
+                assembler.closed(exposure, claims, choices));
     }
 
     private NodeMoves moves(ReportedRoutes routes) {
@@ -229,10 +234,18 @@ public final class FleetRoutingCalculator {
     }
 
     private FleetExposure exposure(HopChoices choices, FleetRouteClaims claims) {
-        List<Object> own = List.of(input.own().publicAddresses(), input.own().docker().map(LocalPublishedServices::running));
+        List<Object> own =
+                List.of(input.own().publicAddresses(), input.own().docker().map(LocalPublishedServices::running));
         return steps.of(
                 FleetExposure.class,
-                List.of(input.configured(), configuredNodes, own, input.peers().exposures(), previous.exposures, choices.nodes(), claims),
+                List.of(
+                        input.configured(),
+                        configuredNodes,
+                        own,
+                        input.peers().exposures(),
+                        previous.exposures,
+                        choices.nodes(),
+                        claims),
                 () -> new ExposureCollector(input, configuredNodes, previous.exposures).of(choices.nodes(), claims));
     }
 

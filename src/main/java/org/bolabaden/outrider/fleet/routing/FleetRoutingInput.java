@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.net.InetAddress;
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -58,7 +58,8 @@ public record FleetRoutingInput(
                 own.caCertificates,
                 own.caCertificatesCopied,
                 own.relayPort,
-                own.filtered, own.publicAddresses);
+                own.filtered,
+                own.publicAddresses);
         return new FleetRoutingInput(
                 configured, changed, peers, connectivity, passthrough, drains, now, recovering, checked);
     }
@@ -82,7 +83,8 @@ public record FleetRoutingInput(
             String caCertificates,
             boolean caCertificatesCopied,
             OptionalInt relayPort,
-            boolean filtered, Optional<List<InetAddress>> publicAddresses) {
+            boolean filtered,
+            Optional<List<InetAddress>> publicAddresses) {
 
         /** Creates the input of a node whose Traefik reads Docker directly. */
         public OwnNode(

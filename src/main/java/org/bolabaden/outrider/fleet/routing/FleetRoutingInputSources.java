@@ -47,7 +47,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
     private final InstantSource clock;
     private final NodeCaCertificates caCertificates = new NodeCaCertificates();
     private final PublicInterfaceAddresses publicAddresses = new PublicInterfaceAddresses();
- private final AcmeChallengeRelay relay;
+    private final AcmeChallengeRelay relay;
 
     final SettingsFromHaproxyConfig fromOutput;
     final Optional<DockerFilter> filter;
@@ -183,7 +183,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 caCertificates.text(configured.settings()),
                 inputs.caCopyFault().get().isEmpty(),
                 relayPort,
-                filter.isPresent(), Optional.of(publicAddresses.get()));
+                filter.isPresent(),
+                Optional.of(publicAddresses.get()));
         return new FleetRoutingInput(
                 configured,
                 own,

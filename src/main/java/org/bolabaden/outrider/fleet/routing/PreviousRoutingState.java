@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.config.registry.values.NodeName;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -10,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.gone.GoneService;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 
@@ -34,7 +34,7 @@ public final class PreviousRoutingState {
     final RoutingStepCache.Kept results;
     final GoneState gone;
     final HolderState holders;
- final Map<NodeName, NodeExposure> exposures;
+    final Map<NodeName, NodeExposure> exposures;
 
     PreviousRoutingState(
             RouterLabelSettings labels,
@@ -48,7 +48,8 @@ public final class PreviousRoutingState {
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
             GoneState gone,
-            HolderState holders, Map<NodeName, NodeExposure> exposures) {
+            HolderState holders,
+            Map<NodeName, NodeExposure> exposures) {
         this.labels = labels;
         this.own = own;
         this.routes = routes;
@@ -61,7 +62,7 @@ public final class PreviousRoutingState {
         this.results = results;
         this.gone = gone;
         this.holders = holders;
- this.exposures = exposures;
+        this.exposures = exposures;
     }
 
     /**
@@ -85,7 +86,8 @@ public final class PreviousRoutingState {
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
                 GoneState.restored(saved.gone()),
-                HolderState.restored(saved, nodes.self()), saved.owners().exposures());
+                HolderState.restored(saved, nodes.self()),
+                saved.owners().exposures());
     }
 
     /** Returns this memory without the results that only save time, for a test that they do no more than that. */
@@ -95,16 +97,7 @@ public final class PreviousRoutingState {
 
     PreviousRoutingState with(RoutingStepCache.Kept kept) {
         return new PreviousRoutingState(
-                labels,
-                own,
-                routes,
-                moves,
-                ports,
-                pools,
-                formerPools,
-                faults,
-                state, kept,
-                gone, holders, exposures);
+                labels, own, routes, moves, ports, pools, formerPools, faults, state, kept, gone, holders, exposures);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -138,6 +131,7 @@ public final class PreviousRoutingState {
                 state,
                 results,
                 gone.forgetting(names, now),
-                holders.forgetting(places), exposures);
+                holders.forgetting(places),
+                exposures);
     }
 }

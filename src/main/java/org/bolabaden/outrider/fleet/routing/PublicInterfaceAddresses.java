@@ -1,11 +1,12 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import java.net.InetAddress;
-import java.util.List;
 import java.time.Duration;
-import org.bolabaden.outrider.support.time.Deadline;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
+import org.bolabaden.outrider.support.time.Deadline;
+
 /**
  * Finds the public IPv4 addresses of this machine. One that was seen counts until Outrider restarts, so that a lost
  * DHCP lease does not make the node private. One thread at a time may use it.
@@ -26,6 +27,8 @@ final class PublicInterfaceAddresses {
     }
 
     private static List<InetAddress> read() {
-        return LocalInterfaceAddresses.read().all().stream().filter(NodeExposure::isPublicIpv4).toList();
+        return LocalInterfaceAddresses.read().all().stream()
+                .filter(NodeExposure::isPublicIpv4)
+                .toList();
     }
 }

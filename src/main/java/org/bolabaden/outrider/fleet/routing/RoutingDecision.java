@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -12,6 +11,7 @@ import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
 /**
  * One decision of {@link FleetRoutingCalculator}: who serves each name, and what this node has to write, tell and keep
@@ -28,7 +28,8 @@ public record RoutingDecision(
         PlannedRouting planned,
         LocalRoutingReport report,
         Optional<DiscoveryRoutingResult> discovered,
-        PreviousRoutingState previous, List<ClosedByDefault> closed) {
+        PreviousRoutingState previous,
+        List<ClosedByDefault> closed) {
 
     Optional<ConfigWithDiscoveredServices> state() {
         return discovered.map(DiscoveryRoutingResult::state);

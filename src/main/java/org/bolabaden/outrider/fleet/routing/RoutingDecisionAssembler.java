@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +33,7 @@ import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedHosts;
 import org.bolabaden.outrider.fleet.routing.names.GoneNameRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
@@ -45,10 +43,12 @@ import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
@@ -62,12 +62,16 @@ record RoutingDecisionAssembler(
 
     private record Awaited(boolean any) {}
 
- private record Closed(List<ClosedByDefault> all) {}
+    private record Closed(List<ClosedByDefault> all) {}
 
     private record LabelFaults(List<SiteRequestPathFault> all) {}
 
     LocalRoutingReport report(
-            LocalRouteClaims own, PassthroughRouting passthrough, GoneNotes gone, HolderReport holders, FleetExposure exposure) {
+            LocalRouteClaims own,
+            PassthroughRouting passthrough,
+            GoneNotes gone,
+            HolderReport holders,
+            FleetExposure exposure) {
 
         // The peers keep this node's last routes meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeRoutes> routes =
@@ -80,7 +84,8 @@ record RoutingDecisionAssembler(
                         own.containers(),
                         HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), nodes.self()),
                         gone.report(nodes.self()),
-                        holders, exposure.own()));
+                        holders,
+                        exposure.own()));
     }
 
     SavedRouting saved(
@@ -91,12 +96,14 @@ record RoutingDecisionAssembler(
             RouterLabelSettings labels,
             UndeclaredPoolWarnings pools,
             FormerPools formerPools,
-            GoneNotes gone, FleetExposure exposure) {
+            GoneNotes gone,
+            FleetExposure exposure) {
         OwnersFile owners = new OwnersFile(
                 Optional.of(nodes.self()),
                 input.connectivity().dead(),
                 pools.reportedAt(),
-                Optional.of(formerPools.ids()), exposure.byNode());
+                Optional.of(formerPools.ids()),
+                exposure.byNode());
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
         report.routes().ifPresent(own -> routes.put(nodes.self(), own));
         return new SavedRouting(routes, labelled.known(), owners, gone, labels.settings(), holders);
@@ -165,7 +172,8 @@ record RoutingDecisionAssembler(
 
     List<ClosedByDefault> closed(FleetExposure exposure, FleetRouteClaims claims, HopChoices choices) {
         PrivateSiteNotes notes = new PrivateSiteNotes(exposure, configured.registry(), claims, choices.routesByNode());
-        return steps.of(Closed.class, List.of(notes), () -> new Closed(notes.all())).all();
+        return steps.of(Closed.class, List.of(notes), () -> new Closed(notes.all()))
+                .all();
     }
 
     boolean awaitsNodes(NodeMoves moves) {

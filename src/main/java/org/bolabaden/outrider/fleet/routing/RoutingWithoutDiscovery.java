@@ -1,21 +1,22 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.util.List;
-import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
-import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
-import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import org.bolabaden.outrider.fleet.gone.GoneServices;
-import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import java.util.Map;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteApplier;
+import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+
 /**
  * The decision of a node that reads no labels. Its services are those of services.yaml, with the backends on private
  * nodes kept from the internet. Pure.
@@ -51,7 +52,8 @@ final class RoutingWithoutDiscovery {
 
     private static Restricted restricted(FleetRoutingInput input, Optional<Configuration> last) {
         Configuration configured = input.configured();
-        HopChoices hops = HopChoices.of(configured.settings(), configured.registry(), Map.of(), HopProbeSnapshot.NOTHING);
+        HopChoices hops =
+                HopChoices.of(configured.settings(), configured.registry(), Map.of(), HopProbeSnapshot.NOTHING);
         FleetRouteClaims none = FleetRouteClaims.of(Map.of(), Map.of());
         FleetExposure exposure =
                 new ExposureCollector(input, ConfiguredNodes.of(configured), Map.of()).of(hops.nodes(), none);

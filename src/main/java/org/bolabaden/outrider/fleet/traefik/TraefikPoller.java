@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
@@ -18,6 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
+import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -313,7 +315,7 @@ public final class TraefikPoller implements Stage {
                         tlsChallenge::forget);
     }
 
-    static boolean writesForTraefik(NodeSettings settings) {
+    public static boolean writesForTraefik(NodeSettings settings) {
         return settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
     }
 
@@ -325,6 +327,14 @@ public final class TraefikPoller implements Stage {
                         || !DynamicConfigFileReader.outputs(settings.templates())
                                 .isEmpty())
                 .isPresent();
+    }
+
+    /** Where this machine may reach the entry points of its own Traefik, if the API does not tell. */
+    public static List<Endpoint> usualEntryPoints(Configuration configured) {
+        return ApiAddresses.of(edge(configured), LocalInterfaceAddresses.read()).direct().stream()
+                .map(ApiConnection.Address::entryPoint)
+                .map(at -> new Endpoint(at.getAddress().getHostAddress(), at.getPort()))
+                .toList();
     }
 
     /** Where clients and the other nodes reach this node's Traefik. */

@@ -1,15 +1,15 @@
 package org.bolabaden.outrider.report.overview;
 
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.config.registry.Service;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -203,11 +203,15 @@ public final class RequestPathTracer {
                 || state.proxyObservations()
                         .routed()
                         .contains(destination.service().name().value())) {
-            return StepResult.passed(RequestPathStep.ROUTER, "Traefik on " + self + " takes the request" + clients(destination.service()));
+            return StepResult.passed(
+                    RequestPathStep.ROUTER,
+                    "Traefik on " + self + " takes the request" + clients(destination.service()));
         }
         if (way.filter(seen -> seen.result().passes() || seen.result() == PathObservation.Result.ERRORS)
                 .isPresent()) {
-            return StepResult.passed(RequestPathStep.ROUTER, "the proxy on " + self + " takes the request" + clients(destination.service()));
+            return StepResult.passed(
+                    RequestPathStep.ROUTER,
+                    "the proxy on " + self + " takes the request" + clients(destination.service()));
         }
         return StepResult.unknown(
                 RequestPathStep.ROUTER,

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.dns;
 
-import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
@@ -13,6 +12,7 @@ import java.util.function.Function;
 import org.bolabaden.outrider.apply.dns.RecordSetPlan.State;
 import org.bolabaden.outrider.apply.dns.ZoneChange.Purpose;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -97,8 +97,13 @@ class ChangedDefaultsIT {
         run(alder, "settled", site("settled"));
         run(birch, "settled", site("settled"), "outrider.copies=single");
         run(alder, "rival", site("rival"));
- alder.docker().run("board", site("board"));
- birch.docker().run("board", site("board"), "traefik.http.routers.board.middlewares=staff", "traefik.http.middlewares.staff.basicauth.users=ann:x");
+        alder.docker().run("board", site("board"));
+        birch.docker()
+                .run(
+                        "board",
+                        site("board"),
+                        "traefik.http.routers.board.middlewares=staff",
+                        "traefik.http.middlewares.staff.basicauth.users=ann:x");
         run(birch, "other", site("rival").replace("routers.rival", "routers.other"));
         for (String number : List.of("1", "2")) {
             alder.docker().run(withVolume(alder, "shop" + number, "shop" + number + "_data", replica("shop")));
@@ -146,7 +151,8 @@ class ChangedDefaultsIT {
                         "notes.example.org",
                         "vault.example.org",
                         "issues.example.org",
-                        "half.example.org", "board.example.org",
+                        "half.example.org",
+                        "board.example.org",
                         "shop.example.org",
                         "shop.example.org",
                         "db",
@@ -158,7 +164,7 @@ class ChangedDefaultsIT {
         assertThat(listed)
                 .containsPattern("notes on alder.*notes_data.*the copy on birch.*\n.*copies: pool.*copies: single")
                 .containsPattern("board.example.org would get no client on alder.*staff.*\n.*nodes: \\[alder]")
-.containsPattern("shop1 on alder.*shop1_data.*shop2 on the same node")
+                .containsPattern("shop1 on alder.*shop1_data.*shop2 on the same node")
                 .containsPattern("mail in services.yaml.*\n.*'balance: roundrobin'.*'primary: alder'");
     }
 
@@ -166,7 +172,8 @@ class ChangedDefaultsIT {
     void aNodeWithoutAPublicAddressIsStoppedForTheSitesThatItsPublicPeerServes() {
         fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
         try {
-            assertThat(affected("")).containsPattern("lone.example.org.* on alder only to private clients.*\n.*'--public alder'");
+            assertThat(affected(""))
+                    .containsPattern("lone.example.org.* on alder only to private clients.*\n.*'--public alder'");
         } finally {
             fleet.network().ip("alder", "addr add " + alder.publicAddress() + "/24 dev eth0");
         }

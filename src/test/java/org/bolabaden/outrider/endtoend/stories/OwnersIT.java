@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.endtoend.stories;
 
-import java.util.function.BiConsumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
 
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
@@ -66,7 +66,7 @@ class OwnersIT {
         Stream.of("shop", "vault").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
         Stream.of("git", "bound", "wiki", "blog").forEach(site -> run(cedar, site, site, OPEN, cedar.service(site)));
         fleet.certify("*.example.org", "*.birch.example.org");
- fleet.start();
+        fleet.start();
         List.of(alder, birch).forEach(node -> Reports.awaitClientsAddress(fleet, node, Sites.url("git")));
     }
 
@@ -152,7 +152,8 @@ class OwnersIT {
                   services: {photos: %5$s}
                 """;
         BiConsumer<FleetNode, String> run = (node, middlewares) -> node.label(
-                "photos", photos.formatted(node.name(), middlewares, EchoApplication.PORT, LOGIN, node.service("photos")));
+                "photos",
+                photos.formatted(node.name(), middlewares, EchoApplication.PORT, LOGIN, node.service("photos")));
         run.accept(birch, "bouncer");
         awaitAnswers("birch", "photos", alder, cedar);
         awaitAnswers("birch", "photos-at.birch", birch);
@@ -164,7 +165,8 @@ class OwnersIT {
         Reports.awaitOutput(birch, "status", "the copy of photos.example.org on birch is closed", "staff (basicauth)");
 
         cedar.unlabel("photos");
-        eventually(() -> assertThat(told(birch, "route_lost", "photos.example.org")).isOne());
+        eventually(() ->
+                assertThat(told(birch, "route_lost", "photos.example.org")).isOne());
         Sites.awaitHeard(fleet, cedar, alder);
         assertThat(answers("photos", alder, birch, cedar)).doesNotContain("birch");
 
@@ -172,8 +174,6 @@ class OwnersIT {
         awaitAnswers("birch", "photos", birch);
         awaitAnswers("birch", "photos-at.birch", birch);
     }
-
-
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
@@ -224,8 +224,8 @@ class OwnersIT {
         Stream.of("vault", "blog").forEach(site -> run(birch, site, site + "-other", OPEN, birch.service(site)));
         eventually(() ->
                 assertThat(told(alder, "route_contested", "blog.example.org")).isOne());
-        eventually(() ->
-                assertThat(told(alder, "route_guards_differ", "vault.example.org")).isOne());
+        eventually(() -> assertThat(told(alder, "route_guards_differ", "vault.example.org"))
+                .isOne());
         Sites.awaitHeard(fleet, cedar, alder);
         Sites.awaitHeard(fleet, cedar, birch);
         cedar.outrider().kill();
@@ -242,7 +242,7 @@ class OwnersIT {
                 """.formatted(birch.service("shop")));
 
         awaitAnswers("birch", "shop", alder, birch);
- assertThat(answers("vault", alder, birch)).doesNotContain("birch");
+        assertThat(answers("vault", alder, birch)).doesNotContain("birch");
         assertThat(alder.outrider().get("/api/v1/status").body()).contains("{vault.example.org: {nodes: [birch]}}");
         assertThat(told(alder, "route_moved", "shop.example.org")).isOne();
     }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.endtoend.stories;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * TCP routers and hosts with client certificates on three nodes without HAProxy, whose Traefiks are 3.0, 3.6 and 3.7.
@@ -259,8 +259,10 @@ class PassThroughIT {
                         .seen("node"))
                 .isEqualTo("alder"));
         PassthroughSites.publish(birch, "vault", "", "tls: {}", PassthroughSites.address(birch, "vault", false));
-        Reports.eventually(() -> assertThat(ask(Source.LAN, birch, ClientRequest.of(Sites.url("vault"))).seen("node")).isEqualTo("alder"));
- Reports.awaitOutput(birch, "status", "the copy of vault.example.org on birch is closed");
+        Reports.eventually(() -> assertThat(ask(Source.LAN, birch, ClientRequest.of(Sites.url("vault")))
+                        .seen("node"))
+                .isEqualTo("alder"));
+        Reports.awaitOutput(birch, "status", "the copy of vault.example.org on birch is closed");
 
         first.close();
         Sites.awaitHeard(fleet, birch, cedar);
@@ -269,8 +271,10 @@ class PassThroughIT {
         assertThat(PassthroughSites.entry(cedar, "vault").path("nodes").toString())
                 .contains("alder")
                 .doesNotContain("birch");
-        assertThat(fleet.nodes()).noneMatch(node -> ask(Source.STRANGER, node, ClientRequest.of(Sites.url("vault"))).reachedContainer());
- birch.unlabel("vault");
+        assertThat(fleet.nodes())
+                .noneMatch(node -> ask(Source.STRANGER, node, ClientRequest.of(Sites.url("vault")))
+                        .reachedContainer());
+        birch.unlabel("vault");
     }
 
     @ParameterizedTest
@@ -283,12 +287,21 @@ class PassThroughIT {
         if (mtls) {
             Sites.publish(alder, name, "tls: {options: visitors}");
         } else {
-            PassthroughSites.publish(alder, name, "", "tls: {}, middlewares: [" + name + "-lan]", PassthroughSites.address(alder, name, false));
+            PassthroughSites.publish(
+                    alder,
+                    name,
+                    "",
+                    "tls: {}, middlewares: [" + name + "-lan]",
+                    PassthroughSites.address(alder, name, false));
         }
 
         Reports.eventually(() -> {
-            assertThat(fleet.nodes()).noneMatch(node -> ask(Source.STRANGER, node, ClientRequest.of(Sites.url(name))).reachedContainer());
-            assertThat(ask(Source.LAN, cedar, ClientRequest.of(Sites.url(name)).withCertificate()).seen("node")).isEqualTo("alder");
+            assertThat(fleet.nodes())
+                    .noneMatch(node -> ask(Source.STRANGER, node, ClientRequest.of(Sites.url(name)))
+                            .reachedContainer());
+            assertThat(ask(Source.LAN, cedar, ClientRequest.of(Sites.url(name)).withCertificate())
+                            .seen("node"))
+                    .isEqualTo("alder");
         });
         birch.unlabel(name);
         alder.unlabel(name);

@@ -1,28 +1,30 @@
 package org.bolabaden.outrider.endtoend.stories;
 
-import java.util.List;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.bolabaden.outrider.endtoend.rig.Reports;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
-import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
-import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.endtoend.rig.Source;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
-import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
+import org.bolabaden.outrider.endtoend.rig.Reports;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** alder stands at home without a public address, and has joined the public nodes birch and cedar. */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -60,9 +62,15 @@ class PrivateNodesIT {
         alder.docker().run("blog", rule("blog", "Host(`blog.example.org`)"), "outrider.public=true");
         alder.docker().run("previews", rule("previews", "HostRegexp(`^.+[.]apps[.]example[.]org$`)"));
         alder.docker()
-                .run("nas", rule("nas", "Host(`nas.home.arpa`)"), "traefik.http.routers.nas.entrypoints=web", "outrider.public=true");
+                .run(
+                        "nas",
+                        rule("nas", "Host(`nas.home.arpa`)"),
+                        "traefik.http.routers.nas.entrypoints=web",
+                        "outrider.public=true");
         alder.docker()
-                .run(alder.docker().container("bare", "traefik.enable=false", "outrider.http=bare.example.org:9000").publishedAt(9301));
+                .run(alder.docker()
+                        .container("bare", "traefik.enable=false", "outrider.http=bare.example.org:9000")
+                        .publishedAt(9301));
         PassthroughSites.publish(alder, "vault");
         cedar.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
         for (FleetNode node : List.of(alder, cedar)) {
@@ -82,7 +90,14 @@ class PrivateNodesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"https://photos.example.org/", "https://a.apps.example.org/", "https://bare.example.org/", "https://listed.example.org/", "http://nas.home.arpa/"})
+    @ValueSource(
+            strings = {
+                "https://photos.example.org/",
+                "https://a.apps.example.org/",
+                "https://bare.example.org/",
+                "https://listed.example.org/",
+                "http://nas.home.arpa/"
+            })
     void aPublicNodeGivesAPrivateNodesSiteOnlyToPrivateClients(String url) {
         office.awaitStatus(200, birch, url);
 
@@ -92,16 +107,23 @@ class PrivateNodesIT {
     @Test
     void itPassesTlsThroughOnlyForPrivateClients() {
         ClientRequest vault = ClientRequest.of(Sites.url("vault"));
-        Reports.eventually(() -> assertThat(PassthroughSites.ask(fleet, Source.LAN, birch, vault).status()).isEqualTo(200));
+        Reports.eventually(() -> assertThat(
+                        PassthroughSites.ask(fleet, Source.LAN, birch, vault).status())
+                .isEqualTo(200));
 
-        assertThat(PassthroughSites.ask(fleet, Source.STRANGER, birch, vault).status()).isNotEqualTo(200);
+        assertThat(PassthroughSites.ask(fleet, Source.STRANGER, birch, vault).status())
+                .isNotEqualTo(200);
     }
 
     @Test
     void aTunnelAtAPrivateAddressIsNoPrivateClient() {
         office.awaitStatus(200, birch, Sites.url("photos"));
 
-        assertThat(office.ask(birch, ClientRequest.of(Sites.url("photos")).with("Cf-Connecting-Ip", Source.STRANGER.address())).status())
+        assertThat(office.ask(
+                                birch,
+                                ClientRequest.of(Sites.url("photos"))
+                                        .with("Cf-Connecting-Ip", Source.STRANGER.address()))
+                        .status())
                 .isEqualTo(418);
     }
 
@@ -117,7 +139,8 @@ class PrivateNodesIT {
         office.awaitStatus(200, alder, Sites.url("wiki"));
         stranger.awaitStatus(200, birch, Sites.url("wiki"));
 
-        assertThat(IntStream.range(0, 20).mapToObj(_ -> stranger.ask(birch, Sites.url("wiki")).body()))
+        assertThat(IntStream.range(0, 20)
+                        .mapToObj(_ -> stranger.ask(birch, Sites.url("wiki")).body()))
                 .allMatch(body -> body.contains("cedar"));
     }
 

@@ -86,9 +86,12 @@ class StricterCopyRuleTest {
 
     @Test
     void theNarrowerAllowlistWinsAndOfUnrelatedOnesTheOlder() {
-        RouteClaim wide = of(ALDER, "shop", 1).accessControl(allowing("10.0.0.0/8")).build();
-        RouteClaim narrow = of(BIRCH, "shop", 2).accessControl(allowing("10.8.0.0/24")).build();
-        RouteClaim other = of(BIRCH, "shop", 2).accessControl(allowing("192.168.0.0/16")).build();
+        RouteClaim wide =
+                of(ALDER, "shop", 1).accessControl(allowing("10.0.0.0/8")).build();
+        RouteClaim narrow =
+                of(BIRCH, "shop", 2).accessControl(allowing("10.8.0.0/24")).build();
+        RouteClaim other =
+                of(BIRCH, "shop", 2).accessControl(allowing("192.168.0.0/16")).build();
 
         assertThat(closed(wide, narrow)).containsExactly(wide);
         assertThat(closed(wide, other)).containsExactly(other);
@@ -120,7 +123,9 @@ class StricterCopyRuleTest {
     void servicesYamlCanGiveTheHostToTheOpenCopy() {
         files = Claims.registry(BIRCH);
 
-        assertThat(closed(of(ALDER, "shop", 1).login().build(), of(BIRCH, "shop", 2).build()))
+        assertThat(closed(
+                        of(ALDER, "shop", 1).login().build(),
+                        of(BIRCH, "shop", 2).build()))
                 .isEmpty();
     }
 }

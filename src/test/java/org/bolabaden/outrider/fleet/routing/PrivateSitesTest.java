@@ -1,23 +1,25 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.time.Instant;
-import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
-import org.bolabaden.outrider.config.registry.Backend;
-import java.util.List;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
-import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import java.nio.file.Path;
+
 /** node1 decides about the sites of node2. Both have private addresses, so a node is public only if it says so. */
 class PrivateSitesTest {
     private static final Instant NOW = TestRoutes.NOW;
@@ -54,7 +56,10 @@ class PrivateSitesTest {
         RoutingDecision decision = decided(watcher + PUBLIC, watcher, SHOP);
 
         assertThat(allowed(decision)).isEqualTo(AddressRange.PRIVATE);
-        assertThat(decision.closed()).singleElement().extracting(ClosedByDefault::line).asString()
+        assertThat(decision.closed())
+                .singleElement()
+                .extracting(ClosedByDefault::line)
+                .asString()
                 .contains("shop.example.org on node2", "'public: true'");
     }
 
@@ -69,7 +74,8 @@ class PrivateSitesTest {
     @Test
     void oneLinePublishesTheNodeOrTheSite() throws Exception {
         assertThat(allowed(decided(PUBLIC, PUBLIC, SHOP))).isEmpty();
-        assertThat(allowed(decided(PUBLIC, "", SHOP.replace("]}", "], public: true}")))).isEmpty();
+        assertThat(allowed(decided(PUBLIC, "", SHOP.replace("]}", "], public: true}"))))
+                .isEmpty();
     }
 
     @Test
@@ -82,13 +88,17 @@ class PrivateSitesTest {
 
     @Test
     void aPeerOfTheLastReleaseKeepsItsSitesPublic() throws Exception {
-        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP).hears(LocalRoutingReport.NONE).decides(NOW))).isEmpty();
+        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP)
+                        .hears(LocalRoutingReport.NONE)
+                        .decides(NOW)))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"nas.local", "nas.lan", "a.b.internal", "nas.home.arpa"})
     void aPrivateNameIsForPrivateClientsAtEveryOtherNode(String name) throws Exception {
-        assertThat(allowed(decided("", PUBLIC, SHOP.replace("shop.example.org", name)))).isEqualTo(AddressRange.PRIVATE);
+        assertThat(allowed(decided("", PUBLIC, SHOP.replace("shop.example.org", name))))
+                .isEqualTo(AddressRange.PRIVATE);
     }
 
     @Test
@@ -102,13 +112,15 @@ class PrivateSitesTest {
     @ParameterizedTest
     @CsvSource({"'10.8.0.0/24, 203.0.113.0/24', 10.8.0.0/24", "203.0.113.0/24, 0.0.0.0/32"})
     void theSitesOwnAllowlistIsOnlyNarrowed(String written, String left) throws Exception {
-        assertThat(allowed(decided(PUBLIC, "", SHOP.replace("]}", "], allow: [" + written + "]}")))).containsExactly(left);
+        assertThat(allowed(decided(PUBLIC, "", SHOP.replace("]}", "], allow: [" + written + "]}"))))
+                .containsExactly(left);
     }
 
     @Test
     void aRestartedNodeRemembersThatASilentPeerIsPrivate() throws Exception {
         RoutingDecision before = decided(DISCOVERY + PUBLIC, DISCOVERY, SHOP);
-        new RoutingStateStore(directory, _ -> {}).save(before.discovered().orElseThrow().saved());
+        new RoutingStateStore(directory, _ -> {})
+                .save(before.discovered().orElseThrow().saved());
 
         assertThat(allowed(node(TestRoutes.HERE, DISCOVERY + PUBLIC, SHOP)
                         .restarted(new RoutingStateStore(directory, _ -> {}).last(), NOW)

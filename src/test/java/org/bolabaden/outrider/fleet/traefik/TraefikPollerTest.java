@@ -60,8 +60,8 @@ class TraefikPollerTest {
             NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
-            LiveRouterPlanner planner =
-                    LiveRouterPlanner.following(new ApiHealth(event -> {}), () -> settings, () -> {}, event -> {});
+            LiveRouterPlanner planner = LiveRouterPlanner.following(
+                    new ApiHealth(event -> {}), () -> configuration, Map::of, () -> {}, event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
                     RouterWriter.NONE,

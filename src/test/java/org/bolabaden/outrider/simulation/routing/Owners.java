@@ -84,16 +84,17 @@ record Owners(Target target, List<Instance> containers) {
      * does.
      */
     private boolean isOutrankedBy(Image rival) {
-        return isClosedBy(rival) || switch (label()) {
-            case TCP_ROUTER ->
-                rival.label != Image.Label.TCP_ROUTER
-                        && (rival.label != Image.Label.OUTRIDER_HTTP || !image().hasAccessControl);
+        return isClosedBy(rival)
+                || switch (label()) {
+                    case TCP_ROUTER ->
+                        rival.label != Image.Label.TCP_ROUTER
+                                && (rival.label != Image.Label.OUTRIDER_HTTP || !image().hasAccessControl);
 
-            case HTTP_ROUTER ->
-                rival.label == Image.Label.CLIENT_CERTIFICATE
-                        || (rival == Image.LOGIN_AT_PATH && target == Target.ADMIN_PAGE);
-            case CLIENT_CERTIFICATE, OUTRIDER_HTTP, OUTRIDER_TCP -> false;
-        };
+                    case HTTP_ROUTER ->
+                        rival.label == Image.Label.CLIENT_CERTIFICATE
+                                || (rival == Image.LOGIN_AT_PATH && target == Target.ADMIN_PAGE);
+                    case CLIENT_CERTIFICATE, OUTRIDER_HTTP, OUTRIDER_TCP -> false;
+                };
     }
 
     /** The stricter side wins, and a password comes before an allowlist. */

@@ -44,14 +44,16 @@ public record HopCountRouterRules(
         Optional<HopRouterSettings.Guard> guard,
         List<String> peers,
         HopSecrets marks,
-        Optional<HopSecret> inTurn, List<String> privateClients) {
+        Optional<HopSecret> inTurn,
+        List<String> privateClients) {
     static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
     static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 
     // Traefik keeps X-Forwarded-For only from a proxy that it trusts, and the others from any.
-    private static final String PROXIED = any(Stream.of("X-Forwarded-For", "Forwarded", "Cf-Connecting-Ip", HopHeaders.NODE)
-            .map(name -> "HeaderRegexp(`" + name + "`, `.`)"));
+    private static final String PROXIED =
+            any(Stream.of("X-Forwarded-For", "Forwarded", "Cf-Connecting-Ip", HopHeaders.NODE)
+                    .map(name -> "HeaderRegexp(`" + name + "`, `.`)"));
 
     public HopCountRouterRules {
         except = List.copyOf(except);
@@ -75,7 +77,9 @@ public record HopCountRouterRules(
      * is private whoever the client is, so they are refused. Empty for a site that is for all clients.
      */
     public String proxied() {
-        return privateClients.isEmpty() ? "" : "(" + taken() + ") && " + PROXIED + " && !(" + TWICE + " && " + counted() + ")";
+        return privateClients.isEmpty()
+                ? ""
+                : "(" + taken() + ") && " + PROXIED + " && !(" + TWICE + " && " + counted() + ")";
     }
 
     private String unproxied() {

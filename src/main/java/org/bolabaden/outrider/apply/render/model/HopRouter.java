@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.apply.render.model;
 
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
@@ -89,7 +89,8 @@ public record HopRouter(
                 rules.guard(),
                 rules.peers(),
                 rules.marks(),
-                rules.inTurn(), rules.privateClients());
+                rules.inTurn(),
+                rules.privateClients());
         return new HopRouter(
                 otherName,
                 other,
@@ -184,7 +185,8 @@ public record HopRouter(
     }
 
     public String second() {
-        return "(" + rule() + ") && " + HopCountRouterRules.ONCE + (allowedByOwner().isEmpty() ? "" : " && " + by(list()));
+        return "(" + rule() + ") && " + HopCountRouterRules.ONCE
+                + (allowedByOwner().isEmpty() ? "" : " && " + by(list()));
     }
 
     public String last() {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
 /** The Traefik on this node, as far as Outrider's files for it depend on its routers from other sources. */
 public interface RouterPlanner {
@@ -33,6 +34,11 @@ public interface RouterPlanner {
 
     /** Returns a cause for each catch-all that takes sites from the outputs as they are on the disk. */
     default List<Cause> catchAlls(NodeSettings configured, Collection<Service> services) {
+        return List.of();
+    }
+
+    /** Returns the sites that were last closed for the access control on another node. */
+    default List<ClosedByDefault> closed() {
         return List.of();
     }
 }

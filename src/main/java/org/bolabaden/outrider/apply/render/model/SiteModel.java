@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Service;
@@ -161,6 +162,19 @@ public record SiteModel(
                 HaproxySiteRules.of(service, users, cookie),
                 TraefikSiteMiddlewares.of(service, users, settings.traefik()),
                 Secrets.of(site, users));
+    }
+
+    /** Returns a copy for which HAProxy refuses every request. */
+    SiteModel closedInHaproxy() {
+        ForHaproxy closed = new ForHaproxy(
+                Stream.concat(Stream.of(HaproxySiteRules.CLOSED), haproxy.rules.stream())
+                        .toList(),
+                haproxy.sections,
+                haproxy.options,
+                haproxy.certificate,
+                haproxy.proxies,
+                haproxy.timeoutMillis);
+        return new SiteModel(claims, cookie, plain, http2, verified, closed, traefik, secrets);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
@@ -114,17 +115,22 @@ public final class TemplateModelBuilder {
         return template -> {
             boolean global = first.equals(Optional.of(template));
             Map<Path, BasicAuthFile> logins = BasicAuthFile.readAll(services, ProxyKind.of(template));
+            Set<String> hidden = services.stream()
+                    .filter(service -> routers.restrictions().hidesFrom(template, service))
+                    .map(service -> service.name().value())
+                    .collect(Collectors.toSet());
             return made.computeIfAbsent(
-                    List.of(global, logins),
+                    List.of(global, logins, hidden),
                     unmade -> of(
-                            Version.number(),
-                            registryVersion,
-                            settings,
-                            plan,
-                            global,
-                            routers,
-                            logins,
-                            kept.services.computeIfAbsent(ProxyKind.of(template), _ -> new LastServices())));
+                                    Version.number(),
+                                    registryVersion,
+                                    settings,
+                                    plan,
+                                    global,
+                                    routers,
+                                    logins,
+                                    kept.services.computeIfAbsent(ProxyKind.of(template), _ -> new LastServices()))
+                            .without(hidden));
         };
     }
 
@@ -211,7 +217,8 @@ public final class TemplateModelBuilder {
                         && mayBeAskedDirectly(service)
                 ? directHost(service)
                 : "";
-        SiteModel site = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
+        SiteModel written = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
+        SiteModel site = routers.restrictions().closesInHaproxy(service) ? written.closedInHaproxy() : written;
         RoutersModel own = new RoutersModelFactory(settings.traefik(), routers, rules).of(service, site, directHost);
         return last.models()
                 .of(service.name(), List.of(plan, directHost, site, own), () -> service(plan, directHost, site, own));

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.config.registry.routes;
 
-import java.util.function.Predicate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
@@ -54,8 +54,10 @@ public record DiscoveredRoute(
 
     /** Returns the route without the other owners than these. */
     public DiscoveredRoute only(Predicate<NodeName> owners) {
-        List<HopRouterSettings> left = routers.stream().map(one -> one.only(owners)).toList();
-        return new DiscoveredRoute(router, rule, host, askedName, path, auth, http2, sticky, left, here, since, apart, copyPolicy, secret);
+        List<HopRouterSettings> left =
+                routers.stream().map(one -> one.only(owners)).toList();
+        return new DiscoveredRoute(
+                router, rule, host, askedName, path, auth, http2, sticky, left, here, since, apart, copyPolicy, secret);
     }
 
     /** Returns a URL at which a client reaches the route. */

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.config.registry.routes;
 
-import java.util.function.Predicate;
 import java.net.URI;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -63,7 +63,8 @@ public record HopRouterSettings(
         Map<NodeName, URI> left = new LinkedHashMap<>(edges);
         left.keySet().removeIf(owners.negate());
         HopKind kind = left.isEmpty() ? HopKind.HEADERS : hopKind;
-        return new HopRouterSettings(scheme, priority, above, except, tlsOptions, requirements, guard, left, kind, withheld);
+        return new HopRouterSettings(
+                scheme, priority, above, except, tlsOptions, requirements, guard, left, kind, withheld);
     }
 
     /** How a request gets from this node's Traefik to the owner's. */

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.config.registry.values;
 
-import java.util.stream.Stream;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -49,12 +49,15 @@ public record AddressRange(InetAddress first, int bits) {
         if (one.isEmpty() || other.isEmpty()) {
             return one.isEmpty() ? other : one;
         }
-        List<String> both = Stream.concat(within(one, other), within(other, one)).distinct().toList();
+        List<String> both =
+                Stream.concat(within(one, other), within(other, one)).distinct().toList();
         return both.isEmpty() ? List.of("0.0.0.0/32") : both;
     }
 
     private static Stream<String> within(List<String> ranges, List<String> outer) {
-        return ranges.stream().filter(text -> parse(text).filter(range -> range.isWithin(outer)).isPresent());
+        return ranges.stream()
+                .filter(text ->
+                        parse(text).filter(range -> range.isWithin(outer)).isPresent());
     }
 
     /** Returns whether one of the ranges, given as text, contains this whole range. */

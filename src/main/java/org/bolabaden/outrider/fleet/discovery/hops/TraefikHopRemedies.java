@@ -4,14 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.TraefikCapabilities;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * Finds the settings of this node's Traefik that will fail for clients who come through another node, by either hop,

@@ -203,7 +203,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
             return strategies.allowing(ranges.stream().flatMap(List::stream).toList());
- }
+        }
         if (ranges.size() > 1 || byChain.contains(List.of())) {
             return HeaderHopRequirements.of(
                             Level.ADDRESS,

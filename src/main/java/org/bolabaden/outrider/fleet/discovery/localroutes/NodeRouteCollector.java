@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
-import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
@@ -46,7 +46,7 @@ final class NodeRouteCollector {
     private final Set<String> closed = new TreeSet<>();
     private final Set<ClaimedHost> unlisted = new TreeSet<>();
     private final Map<String, RouteContainer> containers = new HashMap<>();
- private final Map<String, List<HopConfig.Closed>> localNamesByService = new HashMap<>();
+    private final Map<String, List<HopConfig.Closed>> localNamesByService = new HashMap<>();
 
     NodeRouteCollector(
             HostPatternSharingRules patternRules,

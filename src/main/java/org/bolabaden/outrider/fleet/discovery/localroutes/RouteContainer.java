@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.fleet.discovery.localroutes;
 
-import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -32,13 +32,13 @@ public record RouteContainer(
         String service,
         boolean tls,
         boolean remembers,
- List<HopConfig.Closed> localNames) {
+        List<HopConfig.Closed> localNames) {
     private static final Set<String> CALL_OUT = Set.of("plugin", "forwardauth");
     private static final Set<String> REMEMBER = Set.of("ratelimit", "inflightreq", "digestauth", "plugin");
 
     public RouteContainer {
         ports = List.copyOf(ports);
- localNames = List.copyOf(localNames);
+        localNames = List.copyOf(localNames);
     }
 
     /** Creates a container that speaks plain HTTP, behind a service whose name is not known. */
@@ -76,7 +76,8 @@ public record RouteContainer(
                 urls.stream().anyMatch(url -> url.startsWith("https:")),
                 chains.stream()
                         .flatMap(chain -> chain.middlewares().stream())
-                        .anyMatch(middleware -> REMEMBER.contains(middleware.type())), List.of());
+                        .anyMatch(middleware -> REMEMBER.contains(middleware.type())),
+                List.of());
     }
 
     RouteContainer withLocalNames(List<HopConfig.Closed> names) {
@@ -114,6 +115,8 @@ public record RouteContainer(
 
     /** Without a request, the closed port of a container that may sleep says nothing. */
     RouteContainer neverProbed() {
-        return mayWake ? new RouteContainer(Kind.UNKNOWN, ports, login, true, service, tls, remembers, localNames) : this;
+        return mayWake
+                ? new RouteContainer(Kind.UNKNOWN, ports, login, true, service, tls, remembers, localNames)
+                : this;
     }
 }

@@ -42,8 +42,10 @@ record RouterAccessControls(List<RouterChain> chains) {
 
     private static String fingerprint(Middleware middleware) {
         return switch (middleware.type()) {
-            case "forwardauth" -> HeaderHopPolicy.fingerprint(middleware.settings().at("address").text());
-            case "plugin" -> HeaderHopPolicy.fingerprint(middleware.settings().node().toString());
+            case "forwardauth" ->
+                HeaderHopPolicy.fingerprint(middleware.settings().at("address").text());
+            case "plugin" ->
+                HeaderHopPolicy.fingerprint(middleware.settings().node().toString());
             default -> "";
         };
     }

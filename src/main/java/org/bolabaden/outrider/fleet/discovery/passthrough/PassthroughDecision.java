@@ -78,7 +78,9 @@ record PassthroughDecision(
                         .filter(turn -> decision.copyPolicy().isSingle()
                                 || turn.node().isEmpty()
                                 || (copyPolicy().takesTurns()
-                                        && ((own.isPresent() && turn.isAt(peers.self()) && whyClosedHere().isEmpty())
+                                        && ((own.isPresent()
+                                                        && turn.isAt(peers.self())
+                                                        && whyClosedHere().isEmpty())
                                                 || shared().anyMatch(other -> turn.isAt(other.node()))))));
     }
 
@@ -170,9 +172,11 @@ record PassthroughDecision(
                         entryPoint.httpsTaking(name.host()).stream()
                                 .map(router -> "this node's router " + router.shortName()),
                         peers.byNode().entrySet().stream()
-                                .filter(peer ->
-                                        overTcp && peer.getValue().httpsHosts().contains(name.host())
- && peers.unavailable().whyClosed(peer.getKey(), name).isEmpty())
+                                .filter(peer -> overTcp
+                                        && peer.getValue().httpsHosts().contains(name.host())
+                                        && peers.unavailable()
+                                                .whyClosed(peer.getKey(), name)
+                                                .isEmpty())
                                 .map(peer -> "a router of " + peer.getKey()))
                 .findFirst()
                 .map(router -> router + " takes the same name for HTTPS, and gets its connections");

@@ -27,7 +27,8 @@ public record PassthroughPeers(
         List<String> addresses,
         UnavailablePassthroughCopies unavailable,
         List<String> former,
-        OneAtATimeRelays relays, PrivatePassthroughNames privateNames) {
+        OneAtATimeRelays relays,
+        PrivatePassthroughNames privateNames) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
@@ -37,7 +38,16 @@ public record PassthroughPeers(
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
             UnavailablePassthroughCopies unavailable) {
-        this(self, nodes, byNode, refused, addresses, unavailable, List.of(), OneAtATimeRelays.NONE, PrivatePassthroughNames.unreported(self));
+        this(
+                self,
+                nodes,
+                byNode,
+                refused,
+                addresses,
+                unavailable,
+                List.of(),
+                OneAtATimeRelays.NONE,
+                PrivatePassthroughNames.unreported(self));
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -49,7 +59,9 @@ public record PassthroughPeers(
                 refused,
                 addresses,
                 unavailable,
-                removed.stream().sorted().toList(), relays, privateNames);
+                removed.stream().sorted().toList(),
+                relays,
+                privateNames);
     }
 
     /** Returns this fleet as a node with those relays sees it. */

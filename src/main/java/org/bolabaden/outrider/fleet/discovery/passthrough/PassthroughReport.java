@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
-import org.bolabaden.outrider.config.registry.values.NodeName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 
 /**
@@ -100,6 +100,8 @@ public final class PassthroughReport {
 
     /** Returns the nodes that may pass the name through to this one. */
     public Stream<NodeName> passedOnBy(PassthroughName name) {
-        return leases.granted().stream().filter(lease -> lease.name().equals(name)).map(PassthroughLease::node);
+        return leases.granted().stream()
+                .filter(lease -> lease.name().equals(name))
+                .map(PassthroughLease::node);
     }
 }

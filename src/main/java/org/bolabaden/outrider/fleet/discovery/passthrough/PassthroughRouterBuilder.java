@@ -82,7 +82,8 @@ record PassthroughRouterBuilder(
                 route.rule(),
                 priority,
                 entryPoint.name(),
-                target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address), target().map(decision.peers().privateNames()::allowedTo).orElse(List.of()));
+                target().flatMap(PassthroughOwner::testedPort).map(PassthroughPortProber.Port::address),
+                target().map(decision.peers().privateNames()::allowedTo).orElse(List.of()));
     }
 
     /**

@@ -1,12 +1,13 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import java.util.Optional;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+
 /** Says which owners of a passthrough name only private clients may reach by this node. Pure. */
 public record PrivatePassthroughNames(FleetExposure exposure, DiscoveryRules rules) {
     static PrivatePassthroughNames unreported(NodeName self) {
@@ -15,8 +16,10 @@ public record PrivatePassthroughNames(FleetExposure exposure, DiscoveryRules rul
 
     boolean isWithheld(PassthroughOwner owner) {
         PassthroughName name = owner.route().name();
-        boolean further = name.port() != PassthroughName.CLIENTS && !owner.route().internal();
-        return exposure.withholds(owner.node(), name.host()) || (further && exposure.isFurtherPortClosed(owner.node(), name.host(), rules));
+        boolean further =
+                name.port() != PassthroughName.CLIENTS && !owner.route().internal();
+        return exposure.withholds(owner.node(), name.host())
+                || (further && exposure.isFurtherPortClosed(owner.node(), name.host(), rules));
     }
 
     /** Returns the IP allowlist of the router that leads to the owner; empty if it admits all clients. */
@@ -29,11 +32,14 @@ public record PrivatePassthroughNames(FleetExposure exposure, DiscoveryRules rul
      * the fleet chooses one copy, or if even the copies of public nodes may be withheld.
      */
     List<PassthroughOwner> usable(Optional<PassthroughRoute> own, List<PassthroughOwner> others) {
-        List<PassthroughOwner> open = others.stream().filter(other -> !isWithheld(other)).toList();
-        boolean staysPublic = own.isPresent() || open.stream().anyMatch(other -> other.route().isShared());
+        List<PassthroughOwner> open =
+                others.stream().filter(other -> !isWithheld(other)).toList();
+        boolean staysPublic =
+                own.isPresent() || open.stream().anyMatch(other -> other.route().isShared());
         boolean needsAll = Stream.concat(own.stream(), others.stream().map(PassthroughOwner::route))
                 .anyMatch(route -> route.copyPolicy().takesTurns()
-                        || route.copyPolicy().isSingle() || route.name().port() != PassthroughName.CLIENTS
+                        || route.copyPolicy().isSingle()
+                        || route.name().port() != PassthroughName.CLIENTS
                         || FleetExposure.isPrivateName(route.name().host()));
         return staysPublic && !needsAll ? open : others;
     }

@@ -78,7 +78,11 @@ public final class RouteJson {
         }
         route.access()
                 .named()
-                .forEach(middleware -> write(middleware, into.withObjectProperty("notes").withArrayProperty(GUARDS).addObject()));
+                .forEach(middleware -> write(
+                        middleware,
+                        into.withObjectProperty("notes")
+                                .withArrayProperty(GUARDS)
+                                .addObject()));
         ObjectNode variants = into.putObject("legs");
         route.variants().forEach((scheme, router) -> write(router, variants.putObject(scheme.word())));
     }
@@ -189,7 +193,8 @@ public final class RouteJson {
                 .limit(MAX_ACCESS_MIDDLEWARES)
                 .map(one -> new AccessMiddleware(
                         PrintableText.line(one.path("kind").asText(), MAX_NAME),
-                        PrintableText.line(one.path("name").asText(), MAX_NAME), PrintableText.line(one.path("fingerprint").asText(), MAX_NAME)))
+                        PrintableText.line(one.path("name").asText(), MAX_NAME),
+                        PrintableText.line(one.path("fingerprint").asText(), MAX_NAME)))
                 .toList();
     }
 

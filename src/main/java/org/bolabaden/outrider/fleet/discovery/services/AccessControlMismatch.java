@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -16,8 +16,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * users, which Outrider cannot tell. The copies are copies, and the user is told. Pure.
  */
 public record AccessControlMismatch(FleetWideRoute route) {
-    private static final String REMEDY =
-            "Give the middlewares the same name and the same users on all nodes.";
+    private static final String REMEDY = "Give the middlewares the same name and the same users on all nodes.";
 
     public static Stream<AccessControlMismatch> among(List<FleetWideRoute> routes) {
         return routes.stream()
@@ -25,7 +24,9 @@ public record AccessControlMismatch(FleetWideRoute route) {
                 .filter(route -> route.owners().values().stream()
                                 .map(NodeRoute::access)
                                 .filter(RouteClaim.AccessControl::isNamed)
-                                .map(access -> access.named().stream().filter(AccessMiddleware::asksForPassword).toList())
+                                .map(access -> access.named().stream()
+                                        .filter(AccessMiddleware::asksForPassword)
+                                        .toList())
                                 .distinct()
                                 .count()
                         > 1)
@@ -56,9 +57,6 @@ public record AccessControlMismatch(FleetWideRoute route) {
         return route.owners().entrySet().stream()
                 .map(copy -> copy.getKey() + " has " + route.route().host()
                         + copy.getValue().access().description())
-                .collect(Collectors.joining(
-                        "; ",
-                        "",
-                        "; Outrider cannot tell whether these have the same users"));
+                .collect(Collectors.joining("; ", "", "; Outrider cannot tell whether these have the same users"));
     }
 }

@@ -95,7 +95,9 @@ public record DiscoveredServicesMergeResult(
                                 .map(patterns::narrow),
                         Stream.concat(
                                 shadows,
-                                Stream.concat(refused.ownCopies(discovered.values()).map(patterns::narrowAboveLabel), refused.ownLocalNames(input.containers()))))
+                                Stream.concat(
+                                        refused.ownCopies(discovered.values()).map(patterns::narrowAboveLabel),
+                                        refused.ownLocalNames(input.containers()))))
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);

@@ -60,7 +60,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
                     name,
                     byNode(copies, routesByClaim, copyPolicy.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
                     byNode(apart.stream().map(RejectedHostNameClaim::claim).toList(), routesByClaim, new TreeMap<>()),
- apart.stream().anyMatch(RejectedHostNameClaim::closesOwnNode)
+                    apart.stream().anyMatch(RejectedHostNameClaim::closesOwnNode)
                             ? copies.stream().map(RouteClaim::node).toList()
                             : registry.discovery().of(host.text()).nodes(),
                     copyPolicy));

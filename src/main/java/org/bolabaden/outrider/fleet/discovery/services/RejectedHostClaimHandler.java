@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
@@ -24,8 +24,9 @@ public record RejectedHostClaimHandler(
      */
     Stream<RefusedPeerRoute> unserved() {
         return refused.stream()
-                .filter(refusal ->
-                        (refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED || refusal.kind() == RejectedHostNameClaim.Kind.GUARDED) && wouldBeOpened(refusal.claim()))
+                .filter(refusal -> (refusal.kind() == RejectedHostNameClaim.Kind.NOT_LISTED
+                                || refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
+                        && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
                         .map(requests ->
                                 new RefusedPeerRoute(requests, refusal.claim().node(), refusal.reason())));
@@ -40,7 +41,7 @@ public record RejectedHostClaimHandler(
                 .filter(refusal -> !refusal.claim().node().equals(self))
                 .filter(refusal -> switch (refusal.kind()) {
                     case REPLACED, NODE_NAME, SECOND_COPY -> true;
- case NOT_LISTED, GUARDED -> !wouldBeOpened(refusal.claim());
+                    case NOT_LISTED, GUARDED -> !wouldBeOpened(refusal.claim());
                     case WRITTEN, CONTESTED -> false;
                 })
                 .map(RejectedHostNameClaim::claim)
@@ -72,14 +73,16 @@ public record RejectedHostClaimHandler(
     Stream<HopConfig.Closed> ownLocalNames(Map<String, RouteContainer> containers) {
         return ownRefusals()
                 .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
-                .flatMap(refusal -> Stream.ofNullable(containers.get(refusal.claim().id())))
+                .flatMap(refusal ->
+                        Stream.ofNullable(containers.get(refusal.claim().id())))
                 .flatMap(container -> container.localNames().stream())
                 .map(RejectedHostClaimHandler::above);
     }
 
     private Stream<RejectedHostNameClaim> ownRefusals() {
         return refused.stream()
-                .filter(refusal -> refusal.claim().node().equals(self) && !refusal.claim().isPassthrough());
+                .filter(refusal ->
+                        refusal.claim().node().equals(self) && !refusal.claim().isPassthrough());
     }
 
     private static HopConfig.Closed above(HopConfig.Closed label) {

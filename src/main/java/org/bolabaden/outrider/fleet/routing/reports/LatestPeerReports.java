@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 
 /**
  * The last reports of the peers that were heard since this process began.
@@ -32,7 +32,8 @@ public record LatestPeerReports(
         Set<NodeName> unanswered,
         boolean removed,
         Set<String> formerNodes,
-        PeerHolderReports holders, Map<NodeName, Optional<NodeExposure>> exposures) {
+        PeerHolderReports holders,
+        Map<NodeName, Optional<NodeExposure>> exposures) {
 
     /** The reports before any peer has answered. */
     public static final LatestPeerReports NONE =
@@ -55,11 +56,13 @@ public record LatestPeerReports(
 
     /** Returns these reports with what the peers say about holders. */
     public LatestPeerReports with(PeerHolderReports reports) {
-        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, removed, formerNodes, reports, exposures);
+        return new LatestPeerReports(
+                routesByNode, containers, ages, gone, unanswered, removed, formerNodes, reports, exposures);
     }
 
     /** Returns these reports with what the peers say about being public. */
     public LatestPeerReports withExposures(Map<NodeName, Optional<NodeExposure>> reported) {
-        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, removed, formerNodes, holders, reported);
+        return new LatestPeerReports(
+                routesByNode, containers, ages, gone, unanswered, removed, formerNodes, holders, reported);
     }
 }

@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
-import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 
 /**
  * What this node tells its peers about the names that it has.
@@ -20,7 +20,8 @@ public record LocalRoutingReport(
         List<PublishedPortService> containers,
         HostOwnershipTimestampReport ages,
         GoneReport gone,
-        HolderReport holders, Optional<NodeExposure> exposure) {
+        HolderReport holders,
+        Optional<NodeExposure> exposure) {
 
     public static final LocalRoutingReport NONE =
             new LocalRoutingReport(Optional.empty(), List.of(), HostOwnershipTimestampReport.NONE);

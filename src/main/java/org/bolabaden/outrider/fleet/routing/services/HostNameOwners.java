@@ -1,8 +1,5 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
-import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
-import org.bolabaden.outrider.fleet.ownership.StricterCopyRule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.UnavailablePassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
@@ -30,6 +29,7 @@ import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
+import org.bolabaden.outrider.fleet.ownership.StricterCopyRule;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /**

@@ -1,25 +1,26 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
-import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
-import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.Service;
-import java.util.Set;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.config.registry.Registry;
-import java.util.Map;
-import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.List;
-import org.bolabaden.outrider.config.registry.Backend;
-import java.util.stream.Stream;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+
 /**
  * Keeps clients on the internet from the copies that {@link FleetExposure} withholds. Pure.
  *
@@ -28,7 +29,8 @@ import java.util.LinkedHashMap;
  */
 public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
     public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared) {
-        return new DiscoveredServicesMergeResult(shared.routes(), shared.unserved(), shared.refused(), addTo(shared.registry()));
+        return new DiscoveredServicesMergeResult(
+                shared.routes(), shared.unserved(), shared.refused(), addTo(shared.registry()));
     }
 
     public Registry addTo(Registry registry) {
@@ -50,13 +52,15 @@ public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
 
     private Optional<Service> restricted(Service service) {
         Set<NodeName> nodes = nodes(service);
-        Set<NodeName> withheld = nodes.stream().filter(node -> isWithheld(service, node)).collect(Collectors.toSet());
+        Set<NodeName> withheld =
+                nodes.stream().filter(node -> isWithheld(service, node)).collect(Collectors.toSet());
         if (withheld.isEmpty()) {
             return Optional.empty();
         }
         // A private node that relays a request may answer it from a withheld copy.
         Predicate<NodeName> open = node -> !withheld.contains(node)
-                && (service.route().isEmpty() || hops.detour(node).filter(exposure::isPrivate).isEmpty());
+                && (service.route().isEmpty()
+                        || hops.detour(node).filter(exposure::isPrivate).isEmpty());
         boolean staysPublic = !hasPrivateNames(service) && nodes.stream().anyMatch(open) && mayLeaveOut(service, open);
         return Optional.of(staysPublic ? only(service, open) : forPrivateClients(service));
     }
@@ -98,8 +102,9 @@ public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
     }
 
     private Service only(Service service, Predicate<NodeName> open) {
-        List<Backend> backends =
-                service.backends().stream().filter(backend -> open.test(nodeOf(backend))).toList();
+        List<Backend> backends = service.backends().stream()
+                .filter(backend -> open.test(nodeOf(backend)))
+                .toList();
         return service.with(backends, service.route().map(route -> route.only(open)), service.site());
     }
 

@@ -1,21 +1,22 @@
 package org.bolabaden.outrider.fleet.routing.services;
 
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.cause.ClosedByDefault;
-import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import java.util.List;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import java.util.Map;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
+
 /**
  * Names the sites that public nodes keep from the internet although no owner has asked for that, with the line that
  * publishes them. Pure.
@@ -33,7 +34,10 @@ public record PrivateSiteNotes(
     /** Returns the sites of a private node, unless its watcher.yaml calls it private. */
     public Optional<ClosedByDefault> ofNode(NodeName node) {
         List<String> sites = publicNodes()
-                .filter(_ -> exposure.at(node).own().filter(own -> !own.isPublic() && !own.declared()).isPresent())
+                .filter(_ -> exposure.at(node)
+                        .own()
+                        .filter(own -> !own.isPublic() && !own.declared())
+                        .isPresent())
                 .limit(1)
                 .flatMap(entry -> Stream.concat(labelled(node), listed(node))
                         .filter(host -> !FleetExposure.isPrivateName(host) && entry.withholds(node, host)))
@@ -46,7 +50,8 @@ public record PrivateSiteNotes(
                         node.value(),
                         "Public nodes give " + String.join(", ", sites) + " on " + node + " only to private clients",
                         node + " has no public address",
-                        "To publish them all, add 'public: true' to watcher.yaml on " + node + ". To publish one, give its"
+                        "To publish them all, add 'public: true' to watcher.yaml on " + node
+                                + ". To publish one, give its"
                                 + " container the label 'outrider.public: true', or its entry in services.yaml 'public: true'."
                                 + " With 'public: false' in watcher.yaml they stay private, and this note ends."));
     }
@@ -64,11 +69,15 @@ public record PrivateSiteNotes(
                 ? Optional.empty()
                 : Optional.of(new ClosedByDefault(
                         node + " entry points",
-                        "Other nodes pass " + names.stream().map(PassthroughName::toString).collect(Collectors.joining(", "))
+                        "Other nodes pass "
+                                + names.stream().map(PassthroughName::toString).collect(Collectors.joining(", "))
                                 + " on " + node + " through only for private clients",
                         "the firewall of " + node + " may close a further entry point",
                         "To publish them, list them in services.yaml, as in 'discovery: {names: [\"*\", "
-                                + names.stream().map(name -> '"' + name.host() + '"').distinct().collect(Collectors.joining(", "))
+                                + names.stream()
+                                        .map(name -> '"' + name.host() + '"')
+                                        .distinct()
+                                        .collect(Collectors.joining(", "))
                                 + "]}'."));
     }
 
@@ -92,7 +101,8 @@ public record PrivateSiteNotes(
     private Stream<String> listed(NodeName node) {
         return registry.services().values().stream()
                 .filter(service -> service.section() == RegistrySection.HTTP && !service.hasPublicPort())
-                .filter(service -> service.backends().stream().anyMatch(backend -> backend.node().equals(node)))
+                .filter(service -> service.backends().stream()
+                        .anyMatch(backend -> backend.node().equals(node)))
                 .flatMap(service -> service.hosts().stream().map(HostPattern::text));
     }
 }

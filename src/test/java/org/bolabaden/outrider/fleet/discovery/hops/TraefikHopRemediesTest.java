@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.localroutes.HopSensitiveSettings;
@@ -57,14 +56,13 @@ class TraefikHopRemediesTest {
             HopSensitiveSettings settings = HopSensitiveSettings.read(
                     config, new TraefikEntryPointNames(Optional.empty(), Optional.of("web"), false, false));
             return new TraefikHopRemedies(settings, api.usesTlsChallenge(), hasResolver)
-                    .lines(
-                            TestRoutes.choices(
-                                    TestRoutes.telling(TestRoutes.at("10.8.0.1"), true, facts),
-                                    TestRoutes.telling(
-                                            TestRoutes.at("10.8.0.2", TestRoutes.route("cloud.example.org")),
-                                            true,
-                                            TestRoutes.entryPoint()),
-                                    HopProbeSnapshot.NOTHING));
+                    .lines(TestRoutes.choices(
+                            TestRoutes.telling(TestRoutes.at("10.8.0.1"), true, facts),
+                            TestRoutes.telling(
+                                    TestRoutes.at("10.8.0.2", TestRoutes.route("cloud.example.org")),
+                                    true,
+                                    TestRoutes.entryPoint()),
+                            HopProbeSnapshot.NOTHING));
         }
     }
 

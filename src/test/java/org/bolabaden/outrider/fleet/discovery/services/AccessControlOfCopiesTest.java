@@ -1,28 +1,28 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
-import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.state;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.state;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.config.registry.routes.HopConfig;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,7 +57,9 @@ class AccessControlOfCopiesTest {
     }
 
     private static List<NodeName> serving(JudgedTraefik first, JudgedTraefik second) {
-        return shared(sent(first), sent(second)).stream().flatMap(route -> route.nodes().stream()).toList();
+        return shared(sent(first), sent(second)).stream()
+                .flatMap(route -> route.nodes().stream())
+                .toList();
     }
 
     @ParameterizedTest
@@ -101,10 +103,16 @@ class AccessControlOfCopiesTest {
         String pattern = "discovery: {}\nhttp: {'*.example.org': {allow: [10.0.0.0/8], backends: ['node2:80']}%s}";
         Report own = node1(label("shop", WHOLE, 30));
 
-        assertThat(state(directory, pattern.formatted(""), own).running().registry().hopConfig().closed())
+        assertThat(state(directory, pattern.formatted(""), own)
+                        .running()
+                        .registry()
+                        .hopConfig()
+                        .closed())
                 .extracting(HopConfig.Closed::rule, HopConfig.Closed::priority)
                 .containsExactly(tuple(WHOLE, 31));
-        assertThat(state(directory, pattern.formatted(", shop.example.org: {nodes: [node1]}"), own).shared().routes())
+        assertThat(state(directory, pattern.formatted(", shop.example.org: {nodes: [node1]}"), own)
+                        .shared()
+                        .routes())
                 .hasSize(1);
     }
 

@@ -160,10 +160,13 @@ public final class SiteSchema {
                     + " private.");
 
     private static final Key<Boolean> PUBLIC_SITE = ScalarSchemas.flag(
-            "public", false, "Public nodes give the backends on private nodes to all clients, and not only to private ones.");
+            "public",
+            false,
+            "Public nodes give the backends on private nodes to all clients, and not only to private ones.");
 
     public static final List<Key<?>> OF_HTTP = List.of(
-            HOSTS, PUBLIC_SITE,
+            HOSTS,
+            PUBLIC_SITE,
             PATHS,
             STRIP_PATH,
             AccessControlSchema.ALLOW,

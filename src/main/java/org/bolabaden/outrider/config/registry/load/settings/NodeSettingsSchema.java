@@ -90,7 +90,8 @@ public final class NodeSettingsSchema {
     public static final FixedKeyMappingSchema<NodeSettings> SCHEMA = FixedKeyMappingSchema.of(
             "a mapping with this node's settings",
             List.of(
-                    NODE, PUBLIC,
+                    NODE,
+                    PUBLIC,
                     SOURCE,
                     TEMPLATES,
                     HEALTH_CHECKS,
@@ -127,7 +128,8 @@ public final class NodeSettingsSchema {
                     mapping.get(DISCOVERY),
                     mapping.get(STATUS_PAGE),
                     mapping.get(CERTIFICATES),
-                    mapping.get(HEARTBEAT), mapping.get(PUBLIC)));
+                    mapping.get(HEARTBEAT),
+                    mapping.get(PUBLIC)));
 
     private NodeSettingsSchema() {}
 

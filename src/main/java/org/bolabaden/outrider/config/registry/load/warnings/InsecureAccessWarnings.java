@@ -31,7 +31,6 @@ public final class InsecureAccessWarnings {
     /** Returns the warnings that follow from the configuration alone. */
     public static List<String> of(NodeSettings settings, DistributionSettings distribution) {
         InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
-        warnings.checkForwardedHeaders();
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
             warnings.warn(
@@ -40,17 +39,6 @@ public final class InsecureAccessWarnings {
                             + " same token on all nodes: openssl rand -hex 32");
         }
         return warnings.lines;
-    }
-
-    private void checkForwardedHeaders() {
-        if (settings.haproxy().trustedProxies().isEmpty()
-                && settings.templates().stream()
-                        .anyMatch(template -> template.kind().equals("builtin:haproxy-http"))) {
-            warn(
-                    "haproxy.trusted_proxies",
-                    "is not set, so any client can give applications a false address in X-Forwarded-For or X-Real-Ip,"
-                            + " and bypass their IP allowlists; expected the addresses of the proxies in front of HAProxy, or []");
-        }
     }
 
     /**

@@ -17,6 +17,9 @@ public final class SafeDefaults {
                 .ifPresent(closed::add);
         MissingTokenRules.ofPeers(settings, registry).ifPresent(closed::add);
         MissingTokenRules.ofChanges(settings.api()).ifPresent(closed::add);
+        closed.addAll(ListedSiteDefaults.ofForwardedHeaders(settings));
+        closed.addAll(ListedSiteDefaults.ofMiddlewares(settings, registry));
+        closed.addAll(ListedSiteDefaults.ofUnreadLabels(settings, registry));
         return closed;
     }
 }

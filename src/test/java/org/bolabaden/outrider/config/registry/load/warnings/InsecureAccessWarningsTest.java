@@ -25,8 +25,6 @@ class InsecureAccessWarningsTest {
             value = {
                 "# defaults                                                                       | none |",
                 "# defaults | peers | peers.token_file",
-                "templates: [{input: 'builtin:haproxy-http', output: a.cfg}]                        | none | haproxy.trusted_proxies",
-                "{templates: [{input: 'builtin:haproxy-http', output: a.cfg}], haproxy: {trusted_proxies: []}} | none |",
             })
     void whatIsOpenIsNamedAndNothingElse(String watcher, String method, String named) throws ConfigurationException {
         ConfigurationFiles files = new ConfigurationFiles(directory)
