@@ -22,6 +22,12 @@ record PageReader(Page page) {
                 .page());
     }
 
+    /** Opens an installed node's page, and pastes the token when the browser asks for a login. */
+    static PageReader withToken(Chromium chromium, int port, String token) {
+        return new PageReader(chromium.open("http://127.0.0.1:" + port + "/", ColorScheme.LIGHT, Chromium.DESK, token)
+                .page());
+    }
+
     PageReader reads(String place, String text) {
         PlaywrightAssertions.assertThat(page.locator(place))
                 .containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.TIMEOUT.toMillis()));

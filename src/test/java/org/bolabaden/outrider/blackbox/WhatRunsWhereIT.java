@@ -69,11 +69,11 @@ class WhatRunsWhereIT {
                 "tcp: {relay: {port: 2525, backends: [{host: %s, port: 443}]}}".formatted(birch.privateAddress()));
         fleet.start();
         chromium = kept(new Chromium());
-        reader = PageReader.at(
+        reader = PageReader.withToken(
                 chromium,
                 kept(alder.forward(alder.privateAddress(), NodeOutrider.API_PORT))
                         .port(),
-                "");
+                alder.installed().statusToken());
     }
 
     private static void runContainers() {

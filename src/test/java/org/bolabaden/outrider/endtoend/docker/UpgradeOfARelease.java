@@ -102,8 +102,9 @@ class UpgradeOfARelease {
         }
     }
 
+    /** This test reads the API and asks a Sentinel from another machine, with the token and the password. */
     private static void upgrade(Nodes nodes, DockerHost node) {
-        nodes.reader().type(node, "sudo helm-free-deploy/upgrade.sh 2>&1");
+        nodes.reader().type(node, "sudo helm-free-deploy/upgrade.sh --clients-ready 2>&1");
         nodes.awaitWell();
     }
 

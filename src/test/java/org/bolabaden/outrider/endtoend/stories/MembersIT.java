@@ -271,7 +271,7 @@ class MembersIT {
 
         ProcessBuilder told = alder.process(peers);
         told.environment().put("OUTRIDER_API_LISTEN", listen);
-        assertThat(output(told)).startsWith("alder");
+        assertThat(output(told)).as("birch's response").contains("log in to read this");
     }
 
     private static String output(ProcessBuilder command) throws IOException {
