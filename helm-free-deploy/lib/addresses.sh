@@ -51,12 +51,9 @@ public_nodes() {
 }
 
 listeners_at_address() {
-    if runs_outrider; then
-        echo "9180: Outrider's status page, API and metrics, with a token and without TLS"
-        echo "each tcp service of services.yaml, with no authentication but the service's own"
-    fi
+    if runs_outrider; then echo "9180: Outrider's status page, API and metrics, with a token and without TLS"; fi
     if has_profile edge && outrider_orders; then echo "9191: Outrider's answers to the certificate authority"; fi
-    if has_profile redis; then echo "6379, 6380, 26379: Redis and its Sentinel, with a password and without TLS"; fi
+    if has_profile redis; then echo "6380, 26379: Redis and its Sentinel, with a password and without TLS"; fi
     if shares_loki; then echo "3100: Loki's gate, which takes log lines with a token and without TLS"; fi
 }
 

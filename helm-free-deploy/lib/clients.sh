@@ -4,7 +4,7 @@
 # Runs on any node. Prints two lines for each such port, as affected_services does. It goes by the connections that are open or were
 # closed within the last minute. Connections from the nodes' addresses are the fleet's, but for those of another program on this host.
 clients_without_login() { # NODE, ITS ADDRESS, ALL NODES AS NAME=ADDRESS
-    local etc port ports=() bundled pid clients name
+    local etc port ports=() bundled pid mounts clients name
     etc=$(installed_etc)
     if ! grep -qs read_token_file "$etc/watcher.yaml"; then ports+=(9180); fi
     if grep -qsF "http_listen_address: \"$2\"" "$etc/loki/loki.yaml"; then ports+=(3100); fi
@@ -19,7 +19,8 @@ clients_without_login() { # NODE, ITS ADDRESS, ALL NODES AS NAME=ADDRESS
             ss -Htn state connected src "[$2]:$port" | awk -v nodes="$3 " '
                 { sub(/:[0-9]+$/, "", $5); gsub(/[][]|::ffff:/, "", $5) } !index(tolower(nodes), "=" $5 " ") { print $5 }'
             ss -Htnp state established dst "[$2]:$port" | sed -En 's/.*users:\(\("([^"]*)",pid=([0-9]+).*/\2 \1/p' | while read -r pid name; do
-                if [[ $name != sshd* ]] && ! grep -qxF "$(readlink "/proc/$pid/ns/mnt")" <<<"$bundled"; then echo "the program $name"; fi
+                mounts=$(readlink "/proc/$pid/ns/mnt") || continue
+                if [[ $name != sshd* ]] && ! grep -qxF "$mounts" <<<"$bundled"; then echo "the program $name"; fi
             done
         } | sort -u | paste -sd , | sed 's/,/, /g')
         case ${clients:+$port} in

@@ -28,7 +28,7 @@ know_shared_secrets() { # INPUT
         fi
         if [ -n "${!variable:-}" ]; then continue; fi
         if [ "$name" = redis_password ]; then die "the password of Redis is not known; copy it from the first node: $(copy_command)"; fi
-        warn "no $name: any machine that reaches ${SETTINGS[NODE_ADDRESS]}:9180 may drain nodes. To copy it from the first node: $(copy_command)"
+        warn "no $name, so this node and the others do not hear each other. To copy it from the first node: $(copy_command)"
     done
 }
 
