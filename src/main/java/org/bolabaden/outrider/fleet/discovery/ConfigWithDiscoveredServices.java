@@ -203,7 +203,6 @@ public record ConfigWithDiscoveredServices(
                         .toList(),
                 hops(),
                 shared.unserved(),
-                clientIp.excused().toList(),
                 refused);
     }
 }

@@ -18,8 +18,6 @@ import org.bolabaden.outrider.fleet.discovery.services.RefusedPeerRoute;
  * @param remedies the settings to change in this node's Traefik
  * @param hops the hop that this node uses to each entry point of the other nodes
  * @param unserved the routes of other nodes that this node refuses
- * @param excused one sentence for each route of this node that may be unsafe on the hop by headers, and stays shared
- *     only because an earlier release shared it
  * @param refused why a node's routes are not accepted, one line for each such node
  */
 public record DiscoveryStatus(
@@ -30,12 +28,11 @@ public record DiscoveryStatus(
         List<String> remedies,
         List<HopToPeerEntryPoint> hops,
         List<RefusedPeerRoute> unserved,
-        List<String> excused,
         List<String> refused) {
 
     /** The status of a node on which discovery is off. */
     public static final DiscoveryStatus OFF = new DiscoveryStatus(
-            false, List.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+            false, List.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of());
 
     public DiscoveryStatus {
         localOnly = List.copyOf(localOnly);

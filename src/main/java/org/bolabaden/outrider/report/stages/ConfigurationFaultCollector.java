@@ -186,12 +186,6 @@ final class ConfigurationFaultCollector {
                 discovery.refused().stream().findFirst(),
                 "a node announces a Traefik URL that is not at its own address",
                 "In that node's watcher.yaml, set discovery.edge to a URL with its own address.");
-        add(
-                CauseKind.SHARED,
-                discovery.excused().stream().reduce((one, other) -> one + "; " + other),
-                "clients may bypass a site's IP restrictions by connecting through another node",
-                "Forward between the nodes with the PROXY protocol, or list the middleware in discovery.harmless if"
-                        + " it ignores the client's address. 'outrider lint' shows how.");
     }
 
     /**

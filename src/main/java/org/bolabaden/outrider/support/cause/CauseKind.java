@@ -148,7 +148,7 @@ public enum CauseKind implements LowerCaseEnum {
     EDGE,
     /** A default keeps something closed that the user may want open. */
     CLOSED_BY_DEFAULT,
-    /** A shared name may let strangers in. */
+    /** A shared name may let strangers in. Only the history and nodes of 0.7.0 still have it. */
     SHARED,
     /** The installer's firewall rules against forged client addresses are not loaded. */
     FIREWALL,

@@ -32,11 +32,7 @@ public record ClientIpRemedies(HopChoices hops) {
                         byHeaders.stream()
                                 .limit(1)
                                 .flatMap(any -> Stream.concat(Stream.of(applications()), limits(settings))),
-                        hops.entryPoints().flatMap(this::ownHop),
-                        excused()
-                                .map(route -> route
-                                        + "; set up the PROXY hop (forwarding between nodes with the PROXY protocol,"
-                                        + " see docs/own-proxies.md#configure-each-traefik)"))
+                        hops.entryPoints().flatMap(this::ownHop))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -45,9 +41,8 @@ public record ClientIpRemedies(HopChoices hops) {
     public Stream<LocalOnlyRouter> localOnly() {
         return ownRoutes()
                 .flatMap(route -> route.variants().entrySet().stream()
-                        .filter(variant -> !variant.getValue().requirements().excused()
-                                && needsProxy(
-                                        variant.getKey(), variant.getValue().requirements()))
+                        .filter(variant ->
+                                needsProxy(variant.getKey(), variant.getValue().requirements()))
                         .limit(1)
                         .map(variant -> new LocalOnlyRouter(
                                 route.router(),
@@ -59,19 +54,6 @@ public record ClientIpRemedies(HopChoices hops) {
                                                 variant.getValue().requirements()),
                                 List.of(route.host().text()),
                                 List.of())));
-    }
-
-    /** This node's routes that are shared only because an earlier release shared them, each as a sentence. */
-    public Stream<String> excused() {
-        return ownRoutes()
-                .flatMap(route -> route.variants().entrySet().stream()
-                        .filter(variant -> variant.getValue().requirements().excused()
-                                && needsProxy(
-                                        variant.getKey(), variant.getValue().requirements()))
-                        .limit(1)
-                        .map(variant -> route.host() + " is still served through other nodes, as before the"
-                                + " upgrade, but that may be unsafe because "
-                                + variant.getValue().requirements().cause()));
     }
 
     private Stream<NodeRoute> ownRoutes() {

@@ -44,9 +44,6 @@ public record HopUnavailableReasons(HopChoices choices) {
 
     private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements requirements) {
         TraefikCapabilities.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
-        if (requirements.excused()) {
-            return Optional.empty();
-        }
         if (requirements.level() == HeaderHopRequirements.Level.ADDRESS) {
             return Optional.of(requirements.cause());
         }

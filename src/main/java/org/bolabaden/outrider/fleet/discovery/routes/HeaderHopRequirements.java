@@ -19,7 +19,6 @@ import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
  * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
  * @param certain true if strangers would certainly, and not just perhaps, pass the access control under a node's
  *     address
- * @param excused true if the route is passed on by headers anyway, because an earlier release did so
  */
 public record HeaderHopRequirements(
         Level level,
@@ -27,12 +26,11 @@ public record HeaderHopRequirements(
         List<String> repeated,
         boolean exactEntryPoint,
         String cause,
-        boolean certain,
-        boolean excused) {
+        boolean certain) {
 
     /** No conditions for the hop: the route answers alike whatever the client's address is. */
     public static final HeaderHopRequirements NONE =
-            new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), false, "", false, false);
+            new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(), false, "", false);
 
     public HeaderHopRequirements {
         allowed = List.copyOf(allowed);
@@ -60,16 +58,8 @@ public record HeaderHopRequirements(
         UNKNOWN
     }
 
-    /**
-     * Returns the hop conditions assumed for a route whose owner runs an older release that reports none. They
-     * allow the hop by headers.
-     */
-    public static HeaderHopRequirements unjudged(List<String> allowed) {
-        return new HeaderHopRequirements(Level.NOTHING, allowed, List.of(), false, "", false, true);
-    }
-
     public static HeaderHopRequirements of(Level level, String cause, boolean certain) {
-        return new HeaderHopRequirements(level, List.of(), List.of(), false, cause, certain, false);
+        return new HeaderHopRequirements(level, List.of(), List.of(), false, cause, certain);
     }
 
     /**
@@ -77,7 +67,7 @@ public record HeaderHopRequirements(
      * middlewares that Outrider does not understand.
      */
     public static HeaderHopRequirements repeating(String fingerprint, String cause) {
-        return new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
+        return new HeaderHopRequirements(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false);
     }
 
     /**
@@ -99,38 +89,24 @@ public record HeaderHopRequirements(
                         .toList(),
                 exactEntryPoint || other.exactEntryPoint,
                 causes,
-                certain || other.certain,
-                false);
+                certain || other.certain);
     }
 
     public HeaderHopRequirements allowing(List<String> ranges) {
-        return new HeaderHopRequirements(level, ranges, repeated, exactEntryPoint, cause, certain, excused);
+        return new HeaderHopRequirements(level, ranges, repeated, exactEntryPoint, cause, certain);
     }
 
     public HeaderHopRequirements withExactEntryPoint(boolean needed) {
-        return new HeaderHopRequirements(level, allowed, repeated, needed, cause, certain, excused);
-    }
-
-    /**
-     * Returns these conditions with the {@code excused} flag of {@code before}. The flag lets a route keep the hop by
-     * headers that an earlier release used, so that an upgrade takes no site down for a risk that is only suspected. It
-     * is dropped when the risk is gone, is certain, or has a new cause.
-     */
-    public HeaderHopRequirements after(HeaderHopRequirements before) {
-        boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;
-        boolean same = before.cause.isEmpty()
-                || OldClientIpMessageMigrator.inCurrentWording(before.cause).equals(cause);
-        return new HeaderHopRequirements(
-                level, allowed, repeated, exactEntryPoint, cause, certain, before.excused && suspected && same);
+        return new HeaderHopRequirements(level, allowed, repeated, needed, cause, certain);
     }
 
     /** Returns true if no node may pass the route on by headers. */
     public boolean ownerOnly() {
-        return level == Level.UNKNOWN || (level == Level.ADDRESS && !excused);
+        return level == Level.UNKNOWN || level == Level.ADDRESS;
     }
 
     public ClientIpRequirements clientIp() {
         return new ClientIpRequirements(
-                level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED && !excused);
+                level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED);
     }
 }

@@ -48,7 +48,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
         for (NodeRoute route : found) {
             NodeRoute known =
                     lacking.remove(lacking.containsKey(route.key()) ? route.key() : formerKey(route, last, found));
-            next.add(known == null ? route : route.after(known));
+            next.add(known == null ? route : route.since(known.since()));
         }
         Set<String> first = new HashSet<>();
         Map<String, Instant> empty = new HashMap<>();
@@ -74,8 +74,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
 
     /**
      * Returns the key under which an earlier release saved this route, or else its present key. That release prefixed
-     * some router names with their entry point. Finding the old key lets the route keep its age and its
-     * {@link HeaderHopRequirements#excused} flags across an upgrade.
+     * some router names with their entry point. Finding the old key lets the route keep its age across an upgrade.
      */
     private static String formerKey(NodeRoute route, List<NodeRoute> last, List<NodeRoute> found) {
         return last.stream()

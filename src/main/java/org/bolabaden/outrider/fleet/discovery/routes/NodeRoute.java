@@ -164,18 +164,6 @@ public record NodeRoute(
         return application().equals(other.application()) && access().letsInLike(other.access());
     }
 
-    /**
-     * Returns this route with what must survive from the previous reading of Traefik: when it was first seen, and
-     * whether it may keep the hop by headers after an upgrade ({@link HeaderHopRequirements#excused}).
-     */
-    NodeRoute after(NodeRoute known) {
-        Map<EntryPointScheme, OwnerRouter> next = new EnumMap<>(variants);
-        next.replaceAll((scheme, router) -> known.variant(scheme)
-                .map(before -> router.with(router.requirements().after(before.requirements()), router.highest()))
-                .orElse(router));
-        return with(next, known.since, gone);
-    }
-
     public NodeRoute since(Instant first) {
         return with(variants, first, gone);
     }

@@ -57,8 +57,8 @@ public final class NodeRoutesJson {
     private static boolean isProtected(NodeRoute route) {
         return route.variants().values().stream()
                 .map(OwnerRouter::requirements)
-                .anyMatch(requirements -> requirements.ownerOnly()
-                        || !(requirements.excused() || requirements.repeated().isEmpty()));
+                .anyMatch(requirements ->
+                        requirements.ownerOnly() || !requirements.repeated().isEmpty());
     }
 
     private static void write(NodeRoutes.UnsharedRouter router, ObjectNode into) {

@@ -28,6 +28,7 @@ public final class RouteJson {
     private static final Set<String> OF_ROUTE = Set.of(
             "host router service port rule whole path priority secure plain login http2 sticky since allowed gone conditional legs"
                     .split(" "));
+    // 0.7.0 writes "excused", which has no effect here.
     private static final Set<String> OF_VARIANT =
             Set.of("priority highest tls_options needs door cause certain excused allowed repeated".split(" "));
     private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
@@ -111,8 +112,7 @@ public final class RouteJson {
             into.put("needs", requirements.level().name().toLowerCase(Locale.ROOT))
                     .put("door", requirements.exactEntryPoint())
                     .put("cause", requirements.cause())
-                    .put("certain", requirements.certain())
-                    .put("excused", requirements.excused());
+                    .put("certain", requirements.certain());
             requirements.allowed().forEach(into.putArray("allowed")::add);
             requirements.repeated().forEach(into.putArray("repeated")::add);
         }
@@ -171,7 +171,7 @@ public final class RouteJson {
                                 priority,
                                 priority,
                                 "",
-                                HeaderHopRequirements.unjudged(NodeRoutesJson.texts(route.path("allowed")))));
+                                HeaderHopRequirements.NONE.allowing(NodeRoutesJson.texts(route.path("allowed")))));
             }
         }
         if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
@@ -226,8 +226,7 @@ public final class RouteJson {
                         NodeRoutesJson.texts(from.path("repeated")),
                         from.path("door").asBoolean(),
                         PrintableText.line(from.path("cause").asText(), MAX_CAUSE),
-                        from.path("certain").asBoolean(),
-                        from.path("excused").asBoolean()));
+                        from.path("certain").asBoolean()));
     }
 
     /**

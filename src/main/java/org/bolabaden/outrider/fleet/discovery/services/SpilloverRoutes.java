@@ -67,8 +67,7 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, Route
         return own.variant(router.scheme())
                 .filter(_ -> router.above().isPresent() && !router.edges().isEmpty())
                 .filter(ownerRouter -> router.hopKind() != HopRouterSettings.HopKind.HEADERS
-                        || (ownerRouter.requirements().level() == HeaderHopRequirements.Level.NOTHING
-                                && !ownerRouter.requirements().excused()))
+                        || ownerRouter.requirements().level() == HeaderHopRequirements.Level.NOTHING)
                 .flatMap(_ -> new HaproxyToLocalTraefikHop(hops).besideOwners(router));
     }
 }

@@ -86,26 +86,6 @@ class HeaderHopPolicyTest {
         return needs(router("app", HOST, "service: app, middlewares: [" + middlewares + "]"));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            bans  | the middleware bans@docker is a plugin, which may judge by address
-            told  | the login told@docker takes the visitor's address from X-Forwarded-For
-            sso   | the middleware sso@docker would tell its login server a node's address in place of the visitor's \
-            (it is told the visitor's with trustForwardHeader, and the nodes in the entry point's forwardedHeaders.trustedIPs)
-            past  | the address list past@docker reads X-Forwarded-For, to which a hop adds an address
-            past  | the IP allowlist past@docker reads X-Forwarded-For, to which a hop adds an address
-            """)
-    void aRouteThatAnEarlierReleaseForwardedByHeadersStaysSoUntilItHasANewRisk(String middleware, String savedCause) {
-        secure = TRUSTING;
-        HeaderHopRequirements today = behind(middleware);
-        HeaderHopRequirements saved =
-                new HeaderHopRequirements(today.level(), List.of(), List.of(), false, savedCause, false, true);
-
-        assertThat(today.after(saved).excused()).isTrue();
-        assertThat(today.after(today.after(saved)).excused()).isTrue();
-        assertThat(behind(middleware + ", novel").after(saved).excused()).isFalse();
-    }
-
     @Test
     void whatNeverLooksAtAnAddressNeedsNothing() {
         assertThat(behind("basic, zip, limit")).isEqualTo(HeaderHopRequirements.NONE);
@@ -255,18 +235,5 @@ class HeaderHopPolicyTest {
                         .orElseThrow()
                         .requirements())
                 .isEqualTo(HeaderHopRequirements.NONE);
-    }
-
-    @Test
-    void theExcuseOfAnUpgradeCoversOneSuspicionAndNoCertainty() {
-        HeaderHopRequirements released = HeaderHopRequirements.unjudged(List.of());
-        HeaderHopRequirements excused = behind("sso").after(released);
-
-        assertThat(excused.ownerOnly()).isFalse();
-        assertThat(behind("sso").after(excused).ownerOnly()).isFalse();
-        assertThat(behind("sso, bans").after(excused).ownerOnly()).isTrue();
-        assertThat(behind("sso").after(behind("").after(released)).ownerOnly()).isTrue();
-        assertThat(needs(router("app", HOST, "service: mixed")).after(released).ownerOnly())
-                .isTrue();
     }
 }

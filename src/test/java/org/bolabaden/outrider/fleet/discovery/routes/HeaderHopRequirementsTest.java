@@ -49,12 +49,4 @@ class HeaderHopRequirementsTest {
         assertThat(LOGIN.allowing(RANGES).clientIp()).isEqualTo(new ClientIpRequirements(RANGES, false, true));
         assertThat(LIST.allowing(RANGES).clientIp()).isEqualTo(new ClientIpRequirements(List.of(), true, false));
     }
-
-    @Test
-    void theOwnerDemandsNothingForALoginThatAnEarlierReleasePassedOn() {
-        assertThat(LOGIN.after(HeaderHopRequirements.unjudged(List.of()))
-                        .clientIp()
-                        .matter())
-                .isFalse();
-    }
 }

@@ -40,13 +40,10 @@ class MissingRouteGracePeriodTest {
     }
 
     @Test
-    void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
+    void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsAge() {
         String rule = "Host(`a.org`)";
-        NodeRoute released = TestRoutes.needing(
-                TestRoutes.route("a.org", rule, "websecure-app", 80, at(0)), HeaderHopRequirements.unjudged(List.of()));
-        NodeRoute judged = TestRoutes.needing(
-                TestRoutes.route("a.org", rule, "app", 80, at(1)),
-                HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false));
+        NodeRoute released = TestRoutes.route("a.org", rule, "websecure-app", 80, at(0));
+        NodeRoute judged = TestRoutes.route("a.org", rule, "app", 80, at(1));
 
         assertThat(MissingRouteGracePeriod.NONE
                         .after(
@@ -56,8 +53,8 @@ class MissingRouteGracePeriodTest {
                                 new StoppedContainerClaimRetention(Set.of(), at(1)))
                         .routes())
                 .singleElement()
-                .matches(route -> route.router().equals("app@docker")
-                        && TestRoutes.needs(route).excused());
+                .matches(route ->
+                        route.router().equals("app@docker") && route.since().equals(released.since()));
     }
 
     @Test

@@ -30,13 +30,7 @@ class NodeRoutesJsonTest {
     @Test
     void requirementsAndCapabilitiesAreReadAsTheyWereWritten() {
         HeaderHopRequirements requirements = new HeaderHopRequirements(
-                HeaderHopRequirements.Level.FORWARDED,
-                List.of("10.8.0.0/24"),
-                List.of("ab12"),
-                true,
-                "why",
-                true,
-                false);
+                HeaderHopRequirements.Level.FORWARDED, List.of("10.8.0.0/24"), List.of("ab12"), true, "why", true);
         NodeRoutes routes = TestRoutes.keeping(
                 TestRoutes.telling(
                         at("10.8.0.1", TestRoutes.needing(route("shop.example.org"), requirements)),
@@ -56,13 +50,24 @@ class NodeRoutesJsonTest {
                 "10.8.0.1",
                 route("open.example.org"),
                 TestRoutes.needing(route("guarded.example.org"), plugin),
-                TestRoutes.needing(route("repeated.example.org"), HeaderHopRequirements.repeating("ab12", "a plugin")),
                 TestRoutes.needing(
-                        route("excused.example.org"), plugin.after(HeaderHopRequirements.unjudged(List.of())))));
+                        route("repeated.example.org"), HeaderHopRequirements.repeating("ab12", "a plugin"))));
 
-        assertThat(reported.path("routes").findValuesAsText("host"))
-                .containsExactly("open.example.org", "excused.example.org");
-        assertThat(NodeRoutesJson.read(reported).orElseThrow().routes()).hasSize(4);
+        assertThat(reported.path("routes").findValuesAsText("host")).containsExactly("open.example.org");
+        assertThat(NodeRoutesJson.read(reported).orElseThrow().routes()).hasSize(3);
+    }
+
+    @Test
+    void aRouteThatNeedsTheAddressIsNotForwardedByHeadersBecauseAnEarlierReleaseDidSo() {
+        HeaderHopRequirements plugin = HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false);
+        ObjectNode reported = written(at("10.8.0.1", TestRoutes.needing(route("shop.example.org"), plugin)));
+        ((ObjectNode) reported.at("/guarded_routes/0/legs/https")).put("excused", true);
+
+        HeaderHopRequirements read = TestRoutes.needs(
+                NodeRoutesJson.read(reported).orElseThrow().routes().getFirst());
+
+        assertThat(read).isEqualTo(plugin);
+        assertThat(read.ownerOnly()).isTrue();
     }
 
     @Test
