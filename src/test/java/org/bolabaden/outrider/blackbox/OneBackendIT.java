@@ -120,7 +120,9 @@ class OneBackendIT {
                 .contains(
                         "queue uses " + master.endpoint(),
                         "'balance: roundrobin'",
-                        "sessions does not use the Redis master");
+                        "sessions does not use the Redis master",
+                        "only private clients reach queue (%d), sessions (%d)".formatted(queue, sessions),
+                        "'public: true'");
         assertThat(Artefact.runIn(directory, "drain", "queue/" + master.endpoint())
                         .err())
                 .contains("no other copy can take over queue");
@@ -193,7 +195,9 @@ class OneBackendIT {
                             .isEmpty());
             awaitOverview("All is well");
             assertThat(Artefact.runIn(directory, "lint").err())
-                    .contains("note: tcp.relay: only one backend gets sessions");
+                    .contains(
+                            "note: tcp.relay: only one backend gets sessions",
+                            "note: only private clients reach relay");
         }
     }
 }

@@ -18,10 +18,6 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.routes.HopConfig;
-import org.bolabaden.outrider.config.registry.routes.HopSecrets;
-import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
-import org.bolabaden.outrider.plan.Plan;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,22 +62,15 @@ class PrivatePortsTest {
                 .with("watcher.yaml", "node: birch", setting)
                 .with("services.yaml", """
                         version: 1
+                        nodes: {birch: {address: 10.99.0.11}, peer: {address: 198.51.100.12}}
                         tcp:
                           sessions: {port: 6379, backends: ["10.99.0.11:6380"]}
                           game: {port: 7777, public: true, backends: ["10.99.0.11:6380"]}
                           named: {port: 6400, sni: [named.example.org], backends: ["10.99.0.11:6380"]}
                           rest: {port: 6400, backends: ["10.99.0.11:6380"]}
                         """);
-        HopConfig peer = new HopConfig(
-                Optional.empty(),
-                List.of(),
-                List.of("198.51.100.12"),
-                "",
-                TraefikEntryPointNames.UNKNOWN,
-                HopSecrets.NONE);
-        Plan alone = RenderedHaproxy.plan(files.registry());
         TemplateModel model = TemplateModelBuilder.of(
-                "1", "v", files.read().settings(), new Plan(1, alone.services(), peer, alone.fleet()), true);
+                "1", "v", files.read().settings(), RenderedHaproxy.plan(files.registry()), true);
         Path output = directory.resolve("tcp.cfg");
         TemplateModel withIpv6 = new TemplateEnvironment(OptionalLong::empty, _ -> {})
                 .complete(

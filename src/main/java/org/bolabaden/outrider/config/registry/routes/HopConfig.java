@@ -34,9 +34,8 @@ public record HopConfig(
         HopSecrets secrets,
         Map<ServiceName, List<Target>> returnPaths) {
 
-    /** The hop settings of a node without discovery: no listener, no refused routes and no peers. */
-    public static final HopConfig NONE =
-            new HopConfig(Optional.empty(), List.of(), List.of(), "", TraefikEntryPointNames.UNKNOWN, HopSecrets.NONE);
+    /** The hop settings of a lone node: no listener, no refused routes and no peers. */
+    public static final HopConfig NONE = among(List.of());
 
     public HopConfig {
         closed = List.copyOf(closed);
@@ -53,6 +52,11 @@ public record HopConfig(
             TraefikEntryPointNames here,
             HopSecrets secrets) {
         this(listener, closed, peers, cas, here, secrets, Map.of());
+    }
+
+    /** Returns the settings of a node without discovery that has other nodes at these addresses. */
+    public static HopConfig among(List<String> peers) {
+        return new HopConfig(Optional.empty(), List.of(), peers, "", TraefikEntryPointNames.UNKNOWN, HopSecrets.NONE);
     }
 
     public HopConfig withReturnPaths(Map<ServiceName, List<Target>> returnPaths) {

@@ -37,6 +37,8 @@ import org.bolabaden.outrider.config.registry.yaml.DuplicateNameChecker;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.ValueWithPosition;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.HostResolver;
 
 /** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
 public final class RegistryAssembler {
@@ -152,9 +154,20 @@ public final class RegistryAssembler {
                 built,
                 allowShrink,
                 new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
-                HopConfig.NONE,
+                HopConfig.among(peerAddresses(lookup)),
                 entries(lookup),
                 ActionsSchema.of(defaults));
+    }
+
+    /** Returns the other nodes' IP addresses, as far as the file has them. Only discovery resolves names. */
+    private List<String> peerAddresses(NodeLookup lookup) {
+        return nodes.values().stream()
+                .filter(node -> !lookup.isSelf(node.name()))
+                .flatMap(node -> node.address().flatMap(HostName::literal).stream())
+                .map(HostResolver::text)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     public boolean followsHaproxy() {
