@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.warnings.MissingTokenRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
@@ -21,6 +22,8 @@ enum ChangedDefault implements LowerCaseEnum {
     ONE_BACKEND,
     /** A port without {@code public} refuses strangers, whatever {@code haproxy.tcp_bind} says. */
     PRIVATE_PORTS,
+    /** Without a token, the nodes share no containers and drains. */
+    PEERS_TOKEN,
     /** A copy that lacks the access control of another node's copy gets no client. */
     STRICTER_COPY,
     /** Public nodes give a private node's sites, and those at further entry points, only to private clients. */
@@ -51,6 +54,11 @@ enum ChangedDefault implements LowerCaseEnum {
         static Finding of(ClosedByDefault closed) {
             return new Finding(closed.change(), closed.fix());
         }
+
+        /** Returns the finding for what one node's watcher.yaml leaves closed. */
+        static Finding on(Node node, ClosedByDefault closed) {
+            return new Finding("On " + node.name() + " with the new version, " + closed.change(), closed.fix());
+        }
     }
 
     /** Returns what the defaults would change that the node does not have yet. */
@@ -66,6 +74,9 @@ enum ChangedDefault implements LowerCaseEnum {
         return switch (this) {
             case OWN_DATA -> PoolsWithData.of(node);
             case ONE_BACKEND -> OneBackendRule.changes(node.registry()).stream().map(ChangedDefault::ofListed);
+            case PEERS_TOKEN ->
+                MissingTokenRules.ofPeers(node.settings(), node.registry()).stream()
+                        .map(closed -> Finding.on(node, closed));
             case PRIVATE_PORTS -> PortsThatStrangersReach.of(node);
             case STRICTER_COPY -> node.lessProtected().stream();
             case PRIVATE_NODES -> node.sites().findings();

@@ -28,8 +28,7 @@ final class PortsThatStrangersReach {
                 .toList();
         return PrivatePortRule.closed(
                 node.settings(), Stream.concat(PrivatePortRule.privatePorts(node.registry()), labelled), own)
-                .map(closed ->
-                        new Finding("On " + node.name() + " with the new version, " + closed.change(), closed.fix()))
+                .map(closed -> Finding.on(node, closed))
                 .stream();
     }
 }
