@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.RouterPlanner;
-import org.bolabaden.outrider.apply.render.model.SiteRestrictions;
 import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Context;
 import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Decision;
 import org.bolabaden.outrider.apply.traefik.RouterCoexistencePlanner.Note;
@@ -28,6 +27,7 @@ import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.warnings.ListedSiteDefaults;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -57,8 +57,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     // routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
     // The same with sites in services.yaml, which would go round access control or fall below a catch-all. On a busy
-    // machine
-    // the poller starts many seconds after the first plan.
+    // machine the poller starts many seconds after the first plan.
     private static final Duration FIRST_READ_FOR_SITES = Duration.ofSeconds(30);
 
     // A copy of the built-in template without this condition writes only priorities above 0.
@@ -207,7 +206,15 @@ public final class LiveRouterPlanner implements RouterPlanner {
     @Override
     public List<ClosedByDefault> closed() {
         Planned now = planned;
-        return now == null ? List.of() : now.decision().closed();
+        return now == null
+                ? List.of()
+                : Stream.concat(
+                                now.decision().closed().stream(),
+                                ListedSiteDefaults.ofRouters(
+                                        now.input().settings(),
+                                        now.decision().routers().restrictions().byRouters())
+                                        .stream())
+                        .toList();
     }
 
     /** Why Traefik counts as down; empty if it answers, or if it is not known where to ask. */
@@ -243,13 +250,10 @@ public final class LiveRouterPlanner implements RouterPlanner {
         if (TraefikPoller.writesForTraefik(configured)) {
             awaitFirstSnapshot(services);
         }
-        Context context = new Context(
-                sight(configured),
-                new SitesProtectedByPeers(peers.get()),
-                configuration.get().registry().discovery());
+        Context context = new Context(sight(configured), new SitesProtectedByPeers(peers.get()));
         if (!TraefikPoller.writesForTraefik(configured) && context.peers().equals(SitesProtectedByPeers.NONE)) {
             planned = null;
-            return RouterCoexistenceRules.ALONE.with(new SiteRestrictions(Set.of(), context.rules()));
+            return RouterCoexistenceRules.ALONE;
         }
         RouterCoexistenceRules routers = decide(
                         new PlannerInput(configured, registry, userConfig, probed, context), services)

@@ -21,7 +21,6 @@ import org.bolabaden.outrider.apply.render.model.TraefikRules;
 import org.bolabaden.outrider.apply.traefik.SitesProtectedByPeers.Protection;
 import org.bolabaden.outrider.apply.traefik.UnseenLabelPriorities.Access;
 import org.bolabaden.outrider.apply.traefik.UnseenLabelPriorities.Sight;
-import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -46,8 +45,8 @@ import org.bolabaden.outrider.support.names.HostName;
  *   <li>If they protect nothing, they come first and Outrider's router takes the rest, unless services.yaml protects
  *       the service: see {@link RouterPriorityPlanner}.
  *   <li>The same holds for the routers of other nodes, as far as these report them.
- *   <li>A service whose own middlewares name access control, or are set to an empty list, gets all its routers: the user
- *       has decided.
+ *   <li>A service gets all its routers if services.yaml gives it authentication, the kinds of access control that the
+ *       user's routers have, or an empty list of middlewares: the user has decided.
  * </ul>
  */
 final class RouterCoexistencePlanner {
@@ -93,7 +92,7 @@ final class RouterCoexistencePlanner {
     }
 
     /** What counts beside the routers of this node's Traefik. */
-    record Context(Sight sight, SitesProtectedByPeers peers, DiscoveryRules rules) {}
+    record Context(Sight sight, SitesProtectedByPeers peers) {}
 
     /**
      * The planned routers.
@@ -134,12 +133,7 @@ final class RouterCoexistencePlanner {
             UserTraefikConfiguration userConfig,
             List<UserDefinedRouter> before) {
         Sight sight = userConfig.all() ? Sight.READ : Sight.UNREAD;
-        return decide(
-                services,
-                traefik,
-                userConfig,
-                before,
-                new Context(sight, SitesProtectedByPeers.NONE, DiscoveryRules.ALL));
+        return decide(services, traefik, userConfig, before, new Context(sight, SitesProtectedByPeers.NONE));
     }
 
     static Decision decide(
@@ -174,7 +168,7 @@ final class RouterCoexistencePlanner {
                         userConfig.takenNames(),
                         copies(services, userConfig),
                         syntax,
-                        new SiteRestrictions(planner.restricted, context.rules())),
+                        new SiteRestrictions(planner.restricted)),
                 planner.notes,
                 List.copyOf(planner.remembered.values()),
                 new ProtectedSites(planner.reported),
@@ -266,9 +260,21 @@ final class RouterCoexistencePlanner {
         return beside(service, hosts, taking, middlewares, hasAuth);
     }
 
-    /** The middlewares of all services decide nothing, since a ban list among them is no substitute for a login. */
+    /** A ban list or an allowlist is no substitute for a login. The middlewares of all services decide nothing. */
     private boolean isDecided(Service service) {
-        return service.isDeclaredOpen() || service.hasAuthentication() || userConfig.protects(ownMiddlewares(service));
+        if (service.isDeclaredOpen() || authenticates(service)) {
+            return true;
+        }
+        List<String> own = ownMiddlewares(service);
+        Set<String> hosts = hosts(service);
+        return userConfig.protects(own)
+                && Stream.concat(hosts.stream(), siblings(hosts))
+                        .flatMap(this::at)
+                        .allMatch(router -> router.isGuessed() || userConfig.covers(own, router.middlewares()));
+    }
+
+    private boolean authenticates(Service service) {
+        return service.hasAuthentication() || userConfig.authenticates(ownMiddlewares(service));
     }
 
     private static List<String> ownMiddlewares(Service service) {
@@ -276,10 +282,7 @@ final class RouterCoexistencePlanner {
     }
 
     private Access access(Service service) {
-        List<String> known = ownMiddlewares(service).stream()
-                .filter(userConfig.middlewares()::containsKey)
-                .toList();
-        if (service.hasAuthentication() || userConfig.protects(known)) {
+        if (authenticates(service)) {
             return Access.AUTHENTICATED;
         }
         if (service.site().isProtected() || userConfig.protects(ownMiddlewares(service))) {
@@ -367,7 +370,9 @@ final class RouterCoexistencePlanner {
         if (!own.isEmpty()) {
             restrict(service, own, service.hasLocal() && protecting.stream().noneMatch(UserDefinedRouter::isGuessed));
         }
-        Optional<Protection> elsewhere = peers.of(service).filter(_ -> !isDecided(service));
+        // Only the other node can tell whether further middlewares match its routers'. It then reports nothing.
+        Optional<Protection> elsewhere =
+                peers.of(service).filter(_ -> !service.isDeclaredOpen() && !authenticates(service));
         elsewhere.ifPresent(protection -> {
             restricted.add(service.name());
             closed.add(protection.closed(service));

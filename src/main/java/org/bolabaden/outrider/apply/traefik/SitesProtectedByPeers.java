@@ -29,14 +29,13 @@ record SitesProtectedByPeers(Map<NodeName, ProtectedSites> byNode) {
                     service.name().value(),
                     service.name() + " is served" + (rules.isEmpty() ? "" : " in full") + " only by " + node,
                     "a router there has access control, which the other nodes would bypass",
-                    "In services.yaml, give the service basic_auth or forward_auth, or 'middlewares: []' if it is public.");
+                    "In services.yaml, give the service basic_auth, forward_auth or that router's middlewares, or"
+                            + " 'middlewares: []' if it is public.");
         }
     }
 
     Optional<Protection> of(Service service) {
-        // A request to a URL passes the routers of its node.
-        if (byNode.isEmpty()
-                || service.backends().stream().allMatch(backend -> backend.url().isPresent())) {
+        if (byNode.isEmpty() || !service.isReachedWithoutItsRouters()) {
             return Optional.empty();
         }
         return byNode.entrySet().stream()

@@ -32,7 +32,7 @@ final class UnseenLabelPriorities {
     /** What services.yaml says about a site's access control. */
     enum Access {
         UNSAID,
-        /** It has an IP allowlist, or middlewares that only the API shows. */
+        /** It has an IP allowlist, or middlewares that may keep clients out and are not known to be a login. */
         RESTRICTED,
         AUTHENTICATED,
         OPEN

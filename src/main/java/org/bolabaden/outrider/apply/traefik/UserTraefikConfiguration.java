@@ -134,6 +134,27 @@ public record UserTraefikConfiguration(
                 .anyMatch(Middleware::controlsAccess);
     }
 
+    /** Returns true if one of these middlewares, or a part of one, is known to ask for a login. */
+    boolean authenticates(List<String> names) {
+        return accessControls(names).anyMatch(kind -> kind.matches("(basic|digest|forward)auth"));
+    }
+
+    /** Returns true if these middlewares have each kind of access control that the others have. */
+    boolean covers(List<String> names, List<String> others) {
+        return accessControls(others).allMatch(accessControls(names).collect(Collectors.toSet())::contains);
+    }
+
+    /** Each plugin is a kind of its own, and so is each middleware that is not defined. */
+    private Stream<String> accessControls(List<String> names) {
+        return RouterChainResolver.flatten(Protocol.HTTP, middlewares, names).stream()
+                .filter(Middleware::controlsAccess)
+                .map(middleware -> switch (middleware.type()) {
+                    case Middleware.UNKNOWN -> "?" + middleware.name();
+                    case "plugin" -> "plugin " + middleware.settings().keys();
+                    default -> middleware.type();
+                });
+    }
+
     /** Returns true if the router may keep a client out. */
     public boolean protects(UserDefinedRouter router) {
         return router.ownTls() || protects(router.middlewares());

@@ -205,7 +205,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .map(cause -> cause.title() + ": " + cause.why() + ". " + cause.next())
                 .toList());
         Stream<ClosedByDefault> closed = Stream.concat(
-                SafeDefaults.closedIn(settings, registry).stream(),
+                Stream.concat(SafeDefaults.closedIn(settings, registry).stream(), routerPlanner.closed().stream()),
                 previews.stream().flatMap(preview -> preview.closing(models.apply(preview.template())).stream()));
         closedByDefault(where, settings, closed).forEach(line -> terminal().remark("note: " + line));
         return previews.stream()

@@ -27,13 +27,16 @@ enum ChangedDefault implements LowerCaseEnum {
     /** A copy that lacks the access control of another node's copy gets no client. */
     STRICTER_COPY,
     /** Public nodes give a private node's sites, and those at further entry points, only to private clients. */
-    PRIVATE_NODES;
+    PRIVATE_NODES,
+    /** No proxy serves a site of services.yaml round access control that it cannot enforce. */
+    LISTED_SITES;
 
     /**
      * What a node runs before its upgrade.
      *
      * @param containers the running ones
      * @param lessProtected its copies that lack the access control of another copy
+     * @param listedSites the sites of services.yaml that would be closed here or for its sake
      */
     record Node(
             String name,
@@ -42,7 +45,8 @@ enum ChangedDefault implements LowerCaseEnum {
             List<SharedName> names,
             List<Container> containers,
             List<Finding> lessProtected,
-            SitesThatTurnPrivate sites) {}
+            SitesThatTurnPrivate sites,
+            List<Finding> listedSites) {}
 
     /**
      * A service that the upgrade would change.
@@ -80,6 +84,7 @@ enum ChangedDefault implements LowerCaseEnum {
             case PRIVATE_PORTS -> PortsThatStrangersReach.of(node);
             case STRICTER_COPY -> node.lessProtected().stream();
             case PRIVATE_NODES -> node.sites().findings();
+            case LISTED_SITES -> node.listedSites().stream();
         };
     }
 

@@ -86,7 +86,8 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
                             saved,
                             LocalInterfaceAddresses.read().all(),
                             PeerReportsFile.in(settings.stateDir()).read(),
-                            List.of(publicNodes.split(",", -1))));
+                            List.of(publicNodes.split(",", -1))),
+                    ListedSitesThatClose.of(settings, registry));
         }
 
         private static SavedRouting saved(NodeSettings settings) throws IOException {

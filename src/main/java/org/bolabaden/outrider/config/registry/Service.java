@@ -250,9 +250,14 @@ public record Service(
         return site.access().users().isPresent() || site.access().forward().isPresent();
     }
 
-    /** Returns true if the service has a middleware without which no proxy may serve it. */
-    public boolean needsTraefik(DiscoveryRules rules) {
-        return !middlewares.orElse(List.of()).stream().allMatch(rules::isHarmless);
+    /** Returns true if the service has middlewares, any of which may keep a client out. */
+    public boolean needsTraefik() {
+        return !middlewares.orElse(List.of()).isEmpty();
+    }
+
+    /** Returns true if other nodes connect to a backend's port. A request to a URL passes the routers of its node. */
+    public boolean isReachedWithoutItsRouters() {
+        return backends.stream().anyMatch(backend -> backend.url().isEmpty());
     }
 
     /** Returns the protocol that proxies and checks use with the service's backends. */

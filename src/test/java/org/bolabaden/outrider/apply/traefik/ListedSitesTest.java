@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.warnings.SafeDefaults;
 import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -37,6 +40,7 @@ import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A site of services.yaml is no way round access control that this node cannot see, or cannot enforce. */
@@ -56,6 +60,8 @@ class ListedSitesTest {
     private String backend = "node1:80";
     private String services = "";
     private String watcher = "";
+    private String output = "traefik/ours.yaml";
+    private String notes = "";
     private LiveRouterPlanner planner;
 
     private String render(String template) throws Exception {
@@ -66,8 +72,8 @@ class ListedSitesTest {
                         .formatted(HOST, site, backend, services));
         Files.writeString(
                 directory.resolve("watcher.yaml"),
-                "node: node1\nstate_dir: .\ntemplates: [{input: '%s', output: traefik/ours.yaml}]\n%s"
-                        .formatted(template, watcher));
+                "node: node1\nstate_dir: .\ntemplates: [{input: '%s', output: %s}]\n%s"
+                        .formatted(template, output, watcher));
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
         Registry registry = files.registry(settings);
@@ -86,10 +92,12 @@ class ListedSitesTest {
                 .plan();
         planner = LiveRouterPlanner.readOnce(settings, registry);
         Template only = settings.templates().getFirst();
-        return new Renderer()
-                .render(
-                        only.input(),
-                        TemplateModelBuilder.of(settings, "1", plan, planner).apply(only));
+        TemplateModel model =
+                TemplateModelBuilder.of(settings, "1", plan, planner).apply(only);
+        notes = Stream.concat(SafeDefaults.closedIn(settings, registry).stream(), planner.closed().stream())
+                .map(ClosedByDefault::line)
+                .collect(Collectors.joining("\n"));
+        return new Renderer().render(only.input(), model);
     }
 
     private List<Integer> priorities(String template) throws Exception {
@@ -104,7 +112,8 @@ class ListedSitesTest {
                 Files.createDirectories(directory.resolve("traefik")).resolve("own.yaml"), """
                 http:
                   routers: {own: {rule: "%s", service: noop@internal, %s}}
-                  middlewares: {login: {basicAuth: {users: ["me:x"]}}, bans: {plugin: {bouncer: {}}}}
+                  middlewares: {login: {basicAuth: {users: ["me:x"]}}, bans: {plugin: {bouncer: {}}},
+                    oidc: {plugin: {oidc: {}}}, lan: {ipAllowList: {sourceRange: [10.0.0.0/8]}}}
                 """.formatted(rule, more));
     }
 
@@ -221,6 +230,7 @@ class ListedSitesTest {
         usersRouter(ADMIN, "middlewares: [login]");
 
         assertThat(render("own.tmpl")).doesNotContain(HOST);
+        assertThat(notes).contains(HOST + " is left out of ", "'middlewares: []'");
     }
 
     @Test
@@ -241,13 +251,62 @@ class ListedSitesTest {
         assertThat(render(HAPROXY)).doesNotContain(CLOSED);
     }
 
+    /** That list is for middlewares that ignore the client's address, as most logins do. */
     @Test
-    void haproxyClosesASiteWithMiddlewaresUnlessAllAreHarmless() throws Exception {
-        site = "middlewares: [zip@file, login@file], ";
-        services = "discovery: {harmless: [zip]}";
-        assertThat(render(HAPROXY)).contains(CLOSED);
+    void haproxyClosesASiteWithMiddlewaresThatDiscoveryCallsHarmless() throws Exception {
+        site = "middlewares: [login@file], ";
+        services = "discovery: {harmless: [login]}";
 
-        site = "middlewares: [zip@file], ";
-        assertThat(render(HAPROXY)).doesNotContain(CLOSED);
+        assertThat(render(HAPROXY)).contains(CLOSED);
+        assertThat(notes).contains("HAProxy answers 503 for " + HOST, "basic_auth");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bans", "lan", "zip@docker"})
+    void aSitesOtherMiddlewaresDoNotReplaceALoginHereOrOnAnotherNode(String middleware) throws Exception {
+        site = "middlewares: [" + middleware + "], ";
+        usersRouter("Host(`other.example.org`)", "");
+        assertThat(priorities(TRAEFIK)).as("below an unseen label").isNotEmpty().allMatch(priority -> priority < 0);
+
+        for (String login : List.of("login", "oidc")) {
+            usersRouter(RULE, "middlewares: [" + login + "]");
+            assertThat(priorities(TRAEFIK)).isEmpty();
+            assertThat(planner.protectedSites().byService()).containsOnlyKeys(HOST);
+        }
+
+        usersRouter("Host(`other.example.org`)", "");
+        node2Protects();
+        assertThat(priorities(TRAEFIK)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"login", "oidc", "lan", "sso@docker"})
+    void aSiteWithTheMiddlewareOfTheRouterIsServedByAllNodes(String middleware) throws Exception {
+        site = "middlewares: [" + middleware + "], ";
+        usersRouter(RULE, "middlewares: [" + middleware + "]");
+
+        assertThat(priorities(TRAEFIK)).isNotEmpty();
+        assertThat(planner.protectedSites()).isEqualTo(ProtectedSites.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            traefik/ours.yaml | middlewares: [login]  | routers.middlewares      | true
+            traefik/ours.yaml | allow: [10.0.0.0/8]   | site.traefik.middlewares | true
+            ours.cfg          | allow: [10.0.0.0/8]   | site.haproxy.rules       | true
+            ours.cfg          | middlewares: [login]  | site.haproxy.rules       | false
+            """)
+    void anOwnTemplateSeesOnlyTheSitesWhoseAccessControlItWrites(
+            String file, String keys, String written, boolean enforced) throws Exception {
+        output = file;
+        site = keys + ", ";
+        Files.writeString(directory.resolve("own.tmpl"), "{#for service in http}{#include part /}{/for}");
+        Path part = Files.writeString(directory.resolve("part.tmpl"), "{service.name}");
+        assertThat(render("own.tmpl")).doesNotContain(HOST);
+        assertThat(notes).contains(HOST + " is left out of ", written);
+
+        Files.writeString(part, "{service.name} {service." + written + ".size}");
+        assertThat(render("own.tmpl").contains(HOST)).isEqualTo(enforced);
+        assertThat(notes.isEmpty()).isEqualTo(enforced);
     }
 }

@@ -40,6 +40,10 @@ class ChangedDefaultsIT {
         for (FleetNode node : fleet.nodes()) {
             node.outrider().program(ReleasedProgram.command(RELEASE));
             node.installed().registry().change(registry -> registry.setAll(YamlFile.parse("""
+                    http:
+                      viewer.example.org: {backends: ['alder:9000']}
+                      gallery.example.org: {middlewares: [], backends: ['alder:9000']}
+                      news.example.org: {backends: ['alder:9000']}
                     tcp:
                       mail: {port: 2525, backends: ['alder:9000', 'birch:9000']}
                       relay: {port: 2526, balance: roundrobin, backends: ['alder:9000', 'birch:9000']}
@@ -104,6 +108,14 @@ class ChangedDefaultsIT {
                         site("board"),
                         "traefik.http.routers.board.middlewares=staff",
                         "traefik.http.middlewares.staff.basicauth.users=ann:x");
+        for (String name : List.of("viewer", "gallery")) {
+            alder.docker()
+                    .run(
+                            name,
+                            site(name),
+                            "traefik.http.routers.%1$s.middlewares=%1$s".formatted(name),
+                            "traefik.http.middlewares." + name + ".basicauth.users=ann:x");
+        }
         run(birch, "other", site("rival").replace("routers.rival", "routers.other"));
         for (String number : List.of("1", "2")) {
             alder.docker().run(withVolume(alder, "shop" + number, "shop" + number + "_data", replica("shop")));
@@ -145,7 +157,7 @@ class ChangedDefaultsIT {
 
     @Test
     void itListsEachPoolWithDataAndEachListedServiceWithoutALineAndNothingElse() {
-        assertThat(listed.lines().filter(line -> !line.startsWith("Add ") && !line.startsWith("To serve ")))
+        assertThat(listed.lines().filter(line -> !line.matches("(Add|To serve|Take) .*")))
                 .map(line -> line.split(" ", 2)[0])
                 .containsExactlyInAnyOrder(
                         "notes.example.org",
@@ -155,6 +167,7 @@ class ChangedDefaultsIT {
                         "board.example.org",
                         "shop.example.org",
                         "shop.example.org",
+                        "viewer.example.org",
                         "db",
                         "mail");
     }
@@ -164,6 +177,7 @@ class ChangedDefaultsIT {
         assertThat(listed)
                 .containsPattern("notes on alder.*notes_data.*the copy on birch.*\n.*copies: pool.*copies: single")
                 .containsPattern("board.example.org would get no client on alder.*staff.*\n.*nodes: \\[alder]")
+                .containsPattern("viewer.example.org would be served only by alder.*\n.*'middlewares: \\[]'")
                 .containsPattern("shop1 on alder.*shop1_data.*shop2 on the same node")
                 .containsPattern("mail in services.yaml.*\n.*'balance: roundrobin'.*'primary: alder'");
     }

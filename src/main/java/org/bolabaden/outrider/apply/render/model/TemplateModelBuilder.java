@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
+import org.bolabaden.outrider.config.registry.load.services.OwnTemplate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
@@ -115,8 +116,9 @@ public final class TemplateModelBuilder {
         return template -> {
             boolean global = first.equals(Optional.of(template));
             Map<Path, BasicAuthFile> logins = BasicAuthFile.readAll(services, ProxyKind.of(template));
-            Set<String> hidden = services.stream()
-                    .filter(service -> routers.restrictions().hidesFrom(template, service))
+            Set<String> hidden = OwnTemplate.read(template).stream()
+                    .flatMap(own -> services.stream()
+                            .filter(service -> routers.restrictions().hidesFrom(own, service)))
                     .map(service -> service.name().value())
                     .collect(Collectors.toSet());
             return made.computeIfAbsent(

@@ -1,18 +1,75 @@
 package org.bolabaden.outrider.config.registry.load.warnings;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.services.OwnTemplate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
-/** What the defaults close for the HTTP services of services.yaml, as far as the files show it. Pure. */
+/** What the defaults close for the HTTP services of services.yaml, as far as the files show it. */
 public final class ListedSiteDefaults {
     private static final String HAPROXY = "builtin:haproxy-http";
 
     private ListedSiteDefaults() {}
 
-    public static List<ClosedByDefault> ofForwardedHeaders(NodeSettings settings) {
+    public static List<ClosedByDefault> closedIn(NodeSettings settings, Registry registry) {
+        return Stream.of(
+                        ofForwardedHeaders(settings),
+                        ofMiddlewares(settings, registry),
+                        ofOwnTemplates(settings, registry),
+                        ofUnreadLabels(settings, registry))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the sites that the user's own templates do not see because a router of Traefik protects them. */
+    public static List<ClosedByDefault> ofRouters(NodeSettings settings, Set<ServiceName> protectedSites) {
+        return protectedSites.isEmpty()
+                ? List.of()
+                : ownTemplates(settings)
+                        .flatMap(own -> protectedSites.stream()
+                                .sorted()
+                                .map(site -> hidden(
+                                        own,
+                                        site,
+                                        "a router of yours has access control for it, which that template would bypass",
+                                        "If it is public, give it 'middlewares: []' in services.yaml.")))
+                        .toList();
+    }
+
+    private static List<ClosedByDefault> ofOwnTemplates(NodeSettings settings, Registry registry) {
+        return ownTemplates(settings)
+                .flatMap(
+                        own -> registry.services().values().stream()
+                                .filter(own::wouldOpen)
+                                .map(
+                                        service -> hidden(
+                                                own,
+                                                service.name(),
+                                                "that template does not write the middlewares or the access control of services.yaml",
+                                                ProxyKind.of(own.template()) == ProxyKind.HAPROXY
+                                                        ? "Write service.site.haproxy.rules in it, and use no middlewares."
+                                                        : "Write service.routers.middlewares and service.site.traefik.middlewares in it.")))
+                .toList();
+    }
+
+    private static Stream<OwnTemplate> ownTemplates(NodeSettings settings) {
+        return settings.templates().stream()
+                .flatMap(template -> OwnTemplate.read(template).stream())
+                .filter(OwnTemplate::listsSites);
+    }
+
+    private static ClosedByDefault hidden(OwnTemplate own, ServiceName site, String why, String fix) {
+        String output = own.template().output().toString();
+        return new ClosedByDefault(site + " in " + output, site + " is left out of " + output, why, fix);
+    }
+
+    private static List<ClosedByDefault> ofForwardedHeaders(NodeSettings settings) {
         return uses(settings, HAPROXY) && settings.haproxy().trustedProxies().isEmpty()
                 ? List.of(new ClosedByDefault(
                         "haproxy.trusted_proxies",
@@ -24,20 +81,20 @@ public final class ListedSiteDefaults {
     }
 
     /** Returns the sites that HAProxy refuses because it cannot apply their middlewares. */
-    public static List<ClosedByDefault> ofMiddlewares(NodeSettings settings, Registry registry) {
+    private static List<ClosedByDefault> ofMiddlewares(NodeSettings settings, Registry registry) {
         return registry.services().values().stream()
-                .filter(service -> uses(settings, HAPROXY) && service.needsTraefik(registry.discovery()))
+                .filter(service -> uses(settings, HAPROXY) && service.needsTraefik())
                 .map(service -> new ClosedByDefault(
                         service.name() + ".middlewares",
                         "HAProxy answers 503 for " + service.name(),
                         "its middlewares " + service.middlewares().orElseThrow() + " work only in Traefik",
-                        "Use keys that both proxies support, such as basic_auth. If a middleware keeps no client"
-                                + " out, add 'discovery: {harmless: [NAME]}' to services.yaml."))
+                        "In services.yaml, replace them with keys that both proxies support, such as basic_auth,"
+                                + " compress or response_headers."))
                 .toList();
     }
 
     /** Returns what a node withholds that has no address for Traefik's API. */
-    public static List<ClosedByDefault> ofUnreadLabels(NodeSettings settings, Registry registry) {
+    private static List<ClosedByDefault> ofUnreadLabels(NodeSettings settings, Registry registry) {
         boolean unread = uses(settings, "builtin:traefik-http")
                 && settings.discovery().isEmpty()
                 && settings.traefik().api().or(settings.traefik()::metrics).isEmpty();

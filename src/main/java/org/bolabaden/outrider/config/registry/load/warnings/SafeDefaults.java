@@ -17,9 +17,7 @@ public final class SafeDefaults {
                 .ifPresent(closed::add);
         MissingTokenRules.ofPeers(settings, registry).ifPresent(closed::add);
         MissingTokenRules.ofChanges(settings.api()).ifPresent(closed::add);
-        closed.addAll(ListedSiteDefaults.ofForwardedHeaders(settings));
-        closed.addAll(ListedSiteDefaults.ofMiddlewares(settings, registry));
-        closed.addAll(ListedSiteDefaults.ofUnreadLabels(settings, registry));
+        closed.addAll(ListedSiteDefaults.closedIn(settings, registry));
         return closed;
     }
 }
