@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # settings.sh reads GIVEN
 # Whether a node is public. Outrider sees a public address by itself, so only the owner's word goes into watcher.yaml. Sourced by settings.sh.
 
 default_public() { if has_given_address && ! keeps_record; then echo yes; fi; }

@@ -12,6 +12,7 @@ take_public_and_private() { # --public NODE OR --private NODE...
     while [ $# -gt 0 ]; do
         name=$(tr ' ' '\n' <<<"${SETTINGS[NODES],,}" | awk -F= -v name="$2" '$1 == name || index($1, name ".") == 1 { print $1; exit }')
         [ -n "$name" ] || die "$1: the fleet has no node '$2', but: ${SETTINGS[NODES]}"
+        # shellcheck disable=SC2004 # defaults.sh declares the array as associative
         if [ "$1" = --public ]; then SAID_PUBLIC[$name]=yes; else SAID_PUBLIC[$name]=no; fi
         shift 2
     done
