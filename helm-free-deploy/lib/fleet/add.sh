@@ -44,9 +44,14 @@ inherit() {
     take_primary
 }
 
+has_public_address() { [ -n "${NEW[PUBLIC_ADDRESS]:-}" ] || any_is_public "${HOST[ipv4]:-}"; }
+
+joins_as_private() { [ -z "${HOST[NODE]:-}" ] && { [ "${NEW[PUBLIC]:-}" = no ] || { [ -z "${NEW[PUBLIC]:-}" ] && ! has_public_address; }; }; }
+
+# A private host does not inherit the DNS record, which would make it public and send clients to it.
 ask_whether_public() {
-    if [ -n "${HOST[NODE]:-}${NEW[PUBLIC]:-}${NEW[PUBLIC_ADDRESS]:-}" ] || [ "${NEW[DNS]}" = cloudflare ] || any_is_public "${HOST[ipv4]:-}"; then return; fi
-    if [ -t 0 ] && [ -t 1 ] && owner_says_public "${NEW[NODE]}"; then NEW[PUBLIC]=yes; fi
+    if joins_as_private && [ -z "${NEW[PUBLIC]:-}" ] && [ -t 0 ] && [ -t 1 ] && owner_says_public "${NEW[NODE]}"; then NEW[PUBLIC]=yes; fi
+    if joins_as_private && [ -z "${NEW[PUBLIC_ADDRESS]:-}" ]; then NEW[DNS]=none; fi
 }
 
 # Sends a new shipper to where this node's logs go. This node's Loki gets a gate at the private address for that, by way of GIVEN.
@@ -154,6 +159,7 @@ add_node() { # TARGET
     check_new_host "$1"
     images=$(images_to_bring "$1" "${NEW[PROFILES]}")
     say_how_to_add "$images" "start it$(if [ "${NEW[DNS]:-}" = cloudflare ]; then echo ", with its DNS record"; fi)"
+    if joins_as_private; then step "leave it private: public nodes give its sites only to private clients. The option --public, or later 'public: true' in its watcher.yaml, changes that"; fi
     if [ "$DRY" = yes ]; then return; fi
 
     prepare_host "$1" "$images"

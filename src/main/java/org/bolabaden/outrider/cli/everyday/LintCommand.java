@@ -32,6 +32,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
+import org.bolabaden.outrider.cli.nodes.PendingPrivateSites;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
@@ -207,7 +208,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
         Stream<ClosedByDefault> closed = Stream.concat(
                 Stream.concat(SafeDefaults.closedIn(settings, registry).stream(), routerPlanner.closed().stream()),
                 previews.stream().flatMap(preview -> preview.closing(models.apply(preview.template())).stream()));
-        closedByDefault(where, settings, closed).forEach(line -> terminal().remark("note: " + line));
+        closedByDefault(where, settings, registry, closed)
+                .forEach(line -> terminal().remark("note: " + line));
         return previews.stream()
                 .flatMap(preview -> preview.errors().stream()
                         .map(error -> located(preview.template().output(), error)))
@@ -256,10 +258,13 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Only the running sidecar knows what is closed of the containers, and it runs only this node's own files. */
-    private Collection<String> closedByDefault(Path where, NodeSettings settings, Stream<ClosedByDefault> byFiles) {
+    private Collection<String> closedByDefault(
+            Path where, NodeSettings settings, Registry registry, Stream<ClosedByDefault> byFiles) {
         Map<String, String> bySubject = new LinkedHashMap<>();
         byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
         if (where.equals(configOption())) {
+            PendingPrivateSites.of(settings, registry)
+                    .forEach(closed -> bySubject.put(closed.subject(), closed.line()));
             Stream.of(CauseKind.CLOSED_BY_DEFAULT, CauseKind.GUARDS)
                     .flatMap(kind -> sidecarCauses(settings, kind))
                     .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));

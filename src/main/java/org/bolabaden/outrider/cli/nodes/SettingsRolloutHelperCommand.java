@@ -88,6 +88,7 @@ abstract class SettingsRolloutHelperCommand extends BaseCommand {
                     facts.getProperty("NODE_ADDRESS", ""),
                     facts.getProperty("PUBLIC_ADDRESS", ""),
                     facts.getProperty("DOCKER_ADDRESS", "").replace("none", ""),
+                    !facts.getProperty("INTERFACE_ADDRESS", "").isEmpty(),
                     Files.readString(node.resolve("present/watcher.yaml")));
         }
     }

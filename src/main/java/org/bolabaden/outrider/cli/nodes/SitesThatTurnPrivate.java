@@ -3,6 +3,7 @@ package org.bolabaden.outrider.cli.nodes;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
+import org.bolabaden.outrider.support.cause.ClosedByDefault;
 
 /**
  * Finds the sites of a node that public nodes would keep from the internet after an upgrade. Pure.
@@ -26,7 +28,7 @@ import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
  */
 record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRouting saved) {
     /**
-     * Judges the peers by the addresses in their last reports.
+     * Judges a peer that does not say whether it is public by the addresses in its last report.
      *
      * @param interfaces the addresses of this machine
      * @param named the nodes that are public although their addresses do not show it
@@ -39,7 +41,8 @@ record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRout
             Map<NodeName, NodeReport> peers,
             List<String> named) {
         Map<NodeName, NodeExposure> all = new TreeMap<>();
-        peers.forEach((peer, report) -> all.put(peer, exposure(hasPublicAddress(report), false)));
+        peers.forEach((peer, report) ->
+                all.put(peer, report.exposure().orElseGet(() -> exposure(hasPublicAddress(report), false))));
         registry.nodes().keySet().stream()
                 .filter(node -> named.contains(node.value()))
                 .forEach(node -> all.put(node, exposure(true, true)));
@@ -48,10 +51,13 @@ record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRout
                 Stream.concat(interfaces.stream(), NodeAddresses.of(settings, registry, Map.of()).own().stream());
         all.put(
                 self,
-                exposure(
+                new NodeExposure(
                         NodeExposure.isPublic(settings, own),
-                        settings.declaredPublic().isPresent()));
-        return new SitesThatTurnPrivate(new FleetExposure(self, all, List.of()), registry, saved);
+                        settings.declaredPublic().isPresent(),
+                        Optional.ofNullable(saved.owners().exposures().get(self))
+                                .map(NodeExposure::published)
+                                .orElse(List.of())));
+        return new SitesThatTurnPrivate(new FleetExposure(self, all, List.of(), !peers.isEmpty()), registry, saved);
     }
 
     private static boolean hasPublicAddress(NodeReport report) {
@@ -65,16 +71,26 @@ record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRout
     /** 0.7.0 refuses the key in watcher.yaml and the label, so the upgrade takes the owner's word as an option. */
     Stream<Finding> findings() {
         NodeName self = exposure.self();
-        Map<NodeName, NodeRoutes> routes = saved.routesFor(self);
-        PrivateSiteNotes notes = new PrivateSiteNotes(
-                exposure,
-                registry,
-                FleetRouteClaims.of(routes, saved.containers().services()),
-                routes);
+        PrivateSiteNotes notes = notes();
         String fix = "Add '--public %s' to 'outrider upgrade' to keep them open, or '--private %s' to close them."
                 .formatted(self, self);
         return Stream.concat(
                 notes.ofNode(self).map(closed -> new Finding(closed.change(), fix)).stream(),
                 notes.ofFurtherPorts(self).map(Finding::of).stream());
+    }
+
+    /** Returns the same with the lines that publish the sites once the node runs this version. */
+    Stream<ClosedByDefault> closed() {
+        PrivateSiteNotes notes = notes();
+        return Stream.concat(notes.ofNode(exposure.self()).stream(), notes.ofFurtherPorts(exposure.self()).stream());
+    }
+
+    private PrivateSiteNotes notes() {
+        Map<NodeName, NodeRoutes> routes = saved.routesFor(exposure.self());
+        return new PrivateSiteNotes(
+                exposure,
+                registry,
+                FleetRouteClaims.of(routes, saved.containers().services()),
+                routes);
     }
 }

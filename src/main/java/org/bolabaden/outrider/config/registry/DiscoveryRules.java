@@ -116,9 +116,9 @@ public record DiscoveryRules(
         return labelled.getOrDefault(host, CopyPolicy.UNSAID).staysAtHome();
     }
 
-    /** Returns whether the user has listed the host, by its name or by a pattern other than a lone {@code *}. */
+    /** Returns whether the user has listed the host by its name. A pattern says nothing about any one host. */
     public boolean lists(String host) {
-        return names.stream().anyMatch(name -> !name.equals("*") && matches(name, host));
+        return names.stream().anyMatch(host::equalsIgnoreCase);
     }
 
     /** Returns whether the user has declared the middleware harmless, with or without its {@code @provider} suffix. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 
 /**
  * What the proxy does for a service besides forwarding its traffic. The record is immutable.
@@ -32,7 +33,13 @@ public record Site(
     /** The defaults, for a service that has none of these keys in services.yaml. */
     public static final Site PLAIN = new Site(
             new Reach(List.of(), List.of()),
-            new Access(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+            new Access(
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    PrivateClients.UNLIMITED),
             new Changes(false, Map.of(), Map.of(), false, Map.of()),
             new EntryPoint(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), false),
             false,
@@ -62,7 +69,13 @@ public record Site(
             Optional<Path> users,
             Optional<ForwardAuth> forward,
             Optional<Rate> rate,
-            Optional<Long> maxBody) {}
+            Optional<Long> maxBody,
+            PrivateClients privateClients) {
+        /** Returns the IP allowlist that the proxy enforces; empty if it admits all. */
+        public List<String> admitted() {
+            return AddressRange.narrowed(allowed, privateClients.ranges());
+        }
+    }
 
     /**
      * An authentication server that is asked about each request.
@@ -110,9 +123,8 @@ public record Site(
             List<String> proxies,
             boolean publicPort) {}
 
-    /** Returns a copy with this IP allowlist. */
-    public Site allowing(List<String> ranges) {
-        Access changed = new Access(ranges, access.users, access.forward, access.rate, access.maxBody);
+    public Site onlyFor(PrivateClients clients) {
+        Access changed = new Access(access.allowed, access.users, access.forward, access.rate, access.maxBody, clients);
         return new Site(reach, changed, changes, entryPoint, sticky, timeout, maxSessions, errorPages);
     }
 

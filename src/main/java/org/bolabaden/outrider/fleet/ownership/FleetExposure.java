@@ -17,10 +17,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * public node withholds the copies of private nodes. A private node withholds none, since a router or a tunnel in front
  * of it is its owner's choice. Every node withholds the names that public DNS cannot have.
  *
- * @param byNode what each node has reported; a host that reports nothing is no private node
+ * @param byNode what each node has reported; a host that reports nothing is no private node, so that an upgrade closes no site of a
+ *     node before that node can say that it is public
  * @param nodeAddresses the addresses of all nodes, which count as private clients
  */
-public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, List<String> nodeAddresses) {
+public record FleetExposure(
+        NodeName self, Map<NodeName, NodeExposure> byNode, List<String> nodeAddresses, boolean hasPeers) {
     // RFC 8375, and RFC 6762 with its appendix G.
     private static final Pattern PRIVATE_NAME =
             Pattern.compile("(?i)(.+[.])?home[.]arpa|.+[.](internal|local|localdomain|lan|home|corp|intranet|private)");
@@ -44,7 +46,7 @@ public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, L
     /** Returns true if only private clients of this node may reach the owner's copy of the host. */
     public boolean withholds(NodeName owner, String host) {
         return !owner.equals(self)
-                && ((isPrivateName(host) && byNode.size() > 1)
+                && ((isPrivateName(host) && hasPeers)
                         || (isPublic(self)
                                 && of(owner)
                                         .filter(its -> its.keepsPrivate(host))
@@ -63,7 +65,7 @@ public record FleetExposure(NodeName self, Map<NodeName, NodeExposure> byNode, L
 
     /** Returns the same fleet as another node sees it. */
     public FleetExposure at(NodeName other) {
-        return new FleetExposure(other, byNode, nodeAddresses);
+        return new FleetExposure(other, byNode, nodeAddresses, hasPeers);
     }
 
     /** Returns the address ranges of private clients. */

@@ -31,7 +31,8 @@ record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<Nod
                 nodes.self(),
                 new NodeExposure(
                         isPublic(settings, addresses), settings.declaredPublic().isPresent(), published(claims)));
-        return new FleetExposure(nodes.self(), all, addresses.ofAll());
+        return new FleetExposure(
+                nodes.self(), all, addresses.ofAll(), !nodes.peers().isEmpty());
     }
 
     /** A command that has not read the interfaces goes by what the sidecar has saved. */

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.certificates.CertificateNames;
 import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
@@ -221,14 +220,14 @@ public final class RequestPathTracer {
     }
 
     private String clients(Service service) {
-        if (!service.site().access().allowed().containsAll(AddressRange.PRIVATE)) {
+        if (!service.site().access().privateClients().limit()) {
             return "";
         }
         return ", only from private clients"
                 + (FleetExposure.isPrivateName(host)
                         ? ": the name is private"
                         : ": its copy is on a private node. To publish it, write 'public: true' into that node's watcher.yaml,"
-                                + " or give the container the label 'outrider.public: true'");
+                                + " or give the container the label 'outrider.public: true', or its entry in services.yaml 'public: true'");
     }
 
     private StepResult hop(RequestPathDestination destination, Backend backend) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -47,7 +48,7 @@ class PrivateSitesTest {
     }
 
     private static List<String> allowed(RoutingDecision decision) {
-        return only(decision).site().access().allowed();
+        return only(decision).site().access().admitted();
     }
 
     @ParameterizedTest
@@ -99,6 +100,28 @@ class PrivateSitesTest {
     void aPrivateNameIsForPrivateClientsAtEveryOtherNode(String name) throws Exception {
         assertThat(allowed(decided("", PUBLIC, SHOP.replace("shop.example.org", name))))
                 .isEqualTo(AddressRange.PRIVATE);
+    }
+
+    @Test
+    void aPrivateNameOfAPeerOfTheLastReleaseIsPrivateToo() throws Exception {
+        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP.replace("shop.example.org", "nas.lan"))
+                        .hears(LocalRoutingReport.NONE)
+                        .decides(NOW)))
+                .isEqualTo(AddressRange.PRIVATE);
+    }
+
+    @Test
+    void beingPrivateIsNoAccessControlThatCouldReplaceALabels() throws Exception {
+        assertThat(only(decided(PUBLIC, "", SHOP)).site().isProtected()).isFalse();
+    }
+
+    @Test
+    void aPrivateNodeTakesAPrivateNameFromItsOwnersProxy() throws Exception {
+        assertThat(only(decided("", "", SHOP.replace("shop.example.org", "nas.lan")))
+                        .site()
+                        .access()
+                        .privateClients())
+                .isEqualTo(new PrivateClients(AddressRange.PRIVATE, false));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
@@ -33,7 +34,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param peers the addresses of the other nodes
  * @param marks the marks of the nodes' requests
  * @param inTurn the mark of the node whose copy has the turn, while this node's copy stands by for it
- * @param privateClients the address ranges to which this node limits the route; empty if it is for all clients
+ * @param privateClients the clients to which this node limits the route
  */
 @RegisterForReflection
 public record HopCountRouterRules(
@@ -45,15 +46,14 @@ public record HopCountRouterRules(
         List<String> peers,
         HopSecrets marks,
         Optional<HopSecret> inTurn,
-        List<String> privateClients) {
+        PrivateClients privateClients) {
     static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
     static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 
     // Traefik keeps X-Forwarded-For only from a proxy that it trusts, and the others from any.
-    private static final String PROXIED =
-            any(Stream.of("X-Forwarded-For", "Forwarded", "Cf-Connecting-Ip", HopHeaders.NODE)
-                    .map(name -> "HeaderRegexp(`" + name + "`, `.`)"));
+    static final String PROXIED = any(Stream.concat(PrivateClients.PROXY_HEADERS.stream(), Stream.of(HopHeaders.NODE))
+            .map(name -> "HeaderRegexp(`" + name + "`, `.`)"));
 
     public HopCountRouterRules {
         except = List.copyOf(except);
@@ -74,16 +74,16 @@ public record HopCountRouterRules(
 
     /**
      * The rule for the requests of a private site whose source is a proxy, a tunnel or a hop by headers. That address
-     * is private whoever the client is, so they are refused. Empty for a site that is for all clients.
+     * is private whoever the client is, so a public node refuses them. Empty otherwise.
      */
     public String proxied() {
-        return privateClients.isEmpty()
-                ? ""
-                : "(" + taken() + ") && " + PROXIED + " && !(" + TWICE + " && " + counted() + ")";
+        return privateClients.facesInternet()
+                ? "(" + taken() + ") && " + PROXIED + " && !(" + TWICE + " && " + counted() + ")"
+                : "";
     }
 
     private String unproxied() {
-        return privateClients.isEmpty() ? "" : " && !" + PROXIED;
+        return privateClients.facesInternet() ? " && !" + PROXIED : "";
     }
 
     /**

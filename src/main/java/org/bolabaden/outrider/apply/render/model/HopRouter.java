@@ -120,7 +120,7 @@ public record HopRouter(
 
     /** The address ranges that this node admits before the hop: the owner's, or the private ones. Empty admits all. */
     public List<String> allowed() {
-        return AddressRange.narrowed(allowedByOwner(), rules.privateClients());
+        return AddressRange.narrowed(allowedByOwner(), rules.privateClients().ranges());
     }
 
     private List<String> allowedByOwner() {

@@ -129,7 +129,7 @@ final class HopRouterFactory {
     private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, HopRouterSettings router) {
         return route.rule().equals("Host(`" + route.host() + "`)")
                 && !router.requirements().matter()
-                && !plan.service().site().isProtected()
+                && !plan.service().site().access().privateClients().limit()
                 && router.guard().isEmpty()
                 && router.except().isEmpty()
                 && !route.sticky()
@@ -212,7 +212,7 @@ final class HopRouterFactory {
                         hopConfig.peers(),
                         hopConfig.secrets(),
                         raised ? inTurn(plan, others) : Optional.empty(),
-                        plan.service().site().access().allowed()),
+                        plan.service().site().access().privateClients()),
                 raised ? router.above().orElse(router.priority()) : router.priority(),
                 router.priority(),
                 entryPoint.entryPoint(),

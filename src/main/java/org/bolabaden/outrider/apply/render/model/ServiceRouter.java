@@ -38,6 +38,7 @@ public record ServiceRouter(
         // RoutersSharingRateLimit makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
         return byHost(service, chain(site, planned), planned, rules).stream()
+                .map(router -> service.site().access().privateClients().facesInternet() ? router.unproxied() : router)
                 .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
                 .flatMap(router -> two ? Stream.of(router, router.overHttp()) : Stream.of(router))
                 .toList();
@@ -127,6 +128,12 @@ public record ServiceRouter(
                         Stream.concat(middlewares.stream(), Stream.of(more)).toList(),
                         plain,
                         true));
+    }
+
+    /** Leaves out the requests of a proxy, whose private address says nothing about the client. */
+    private ServiceRouter unproxied() {
+        return new ServiceRouter(
+                name, "(" + rule + ") && !" + HopCountRouterRules.PROXIED, rank(), middlewares, plain, true);
     }
 
     private ServiceRouter overHttp() {

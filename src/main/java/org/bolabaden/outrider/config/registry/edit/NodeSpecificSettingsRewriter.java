@@ -43,9 +43,19 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
      * @param dockerAddress empty text if it is not known
      * @param watcher the text of its watcher.yaml
      */
-    public record Host(String name, String address, String publicAddress, String dockerAddress, String watcher) {
+    public record Host(
+            String name,
+            String address,
+            String publicAddress,
+            String dockerAddress,
+            boolean hasPublicInterface,
+            String watcher) {
         private Optional<String> value(List<String> keys) {
             return new YamlTextEditor(watcher).value(keys);
+        }
+
+        private boolean isPublic() {
+            return value(List.of("public")).map("true"::equals).orElse(hasPublicInterface);
         }
 
         private String outerAddress() {
@@ -85,7 +95,7 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
 
     /**
      * Empty if the other node's public address is unknown. That node then gets no {@code dns}, since it must not
-     * publish this one's.
+     * publish this one's. Nor does a private node get a way to look its address up, which would make it public.
      */
     private Optional<String> recordAddress(String written) {
         return to.value(DNS_ADDRESS)
@@ -94,7 +104,8 @@ public record NodeSpecificSettingsRewriter(Host from, Host to) {
                         .map(address -> '"' + address + '"'))
                 .or(() -> Optional.of('"' + to.address + '"')
                         .filter(_ -> written.replace("\"", "").equals(from.address)))
-                .or(() -> Optional.of(written).filter(source -> source.matches(".*\\b(echo|interface): .*")));
+                .or(() -> Optional.of(written)
+                        .filter(source -> to.isPublic() && source.matches(".*\\b(echo|interface): .*")));
     }
 
     private YamlTextEditor listeners(String text, String keys) {

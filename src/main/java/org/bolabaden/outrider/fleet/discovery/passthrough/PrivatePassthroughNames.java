@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 /** Says which owners of a passthrough name only private clients may reach by this node. Pure. */
 public record PrivatePassthroughNames(FleetExposure exposure, DiscoveryRules rules) {
     static PrivatePassthroughNames unreported(NodeName self) {
-        return new PrivatePassthroughNames(new FleetExposure(self, Map.of(), List.of()), DiscoveryRules.ALL);
+        return new PrivatePassthroughNames(new FleetExposure(self, Map.of(), List.of(), false), DiscoveryRules.ALL);
     }
 
     boolean isWithheld(PassthroughOwner owner) {

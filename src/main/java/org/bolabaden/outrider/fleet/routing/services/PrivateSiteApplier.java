@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.PrivateClients;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.ownership.FleetExposure;
  * Keeps clients on the internet from the copies that {@link FleetExposure} withholds. Pure.
  *
  * <p>A pool cannot choose its servers by the client. So a site that also has a public copy loses its withheld ones at
- * this node, and stays public. Any other site with such a copy gets the private ranges as its IP allowlist.
+ * this node, and stays public. Any other site with such a copy is limited to {@link PrivateClients}.
  */
 public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
     public DiscoveredServicesMergeResult addTo(DiscoveredServicesMergeResult shared) {
@@ -44,7 +44,7 @@ public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         all.putAll(changed);
         int fingerprint = changed.values().stream()
-                .map(service -> service.name() + " " + service.site().access().allowed() + service.backends())
+                .map(service -> service.name() + " " + service.site().access().privateClients() + service.backends())
                 .toList()
                 .hashCode();
         return registry.with(all, Integer.toHexString(fingerprint));
@@ -109,7 +109,7 @@ public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
     }
 
     private Service forPrivateClients(Service service) {
-        List<String> allowed = AddressRange.narrowed(service.site().access().allowed(), exposure.privateClients());
-        return service.with(service.backends(), service.route(), service.site().allowing(allowed));
+        PrivateClients clients = new PrivateClients(exposure.privateClients(), exposure.isPublic(exposure.self()));
+        return service.with(service.backends(), service.route(), service.site().onlyFor(clients));
     }
 }

@@ -73,12 +73,22 @@ public record PrivateSiteNotes(
                                 + names.stream().map(PassthroughName::toString).collect(Collectors.joining(", "))
                                 + " on " + node + " through only for private clients",
                         "the firewall of " + node + " may close a further entry point",
-                        "To publish them, list them in services.yaml, as in 'discovery: {names: [\"*\", "
-                                + names.stream()
-                                        .map(name -> '"' + name.host() + '"')
-                                        .distinct()
-                                        .collect(Collectors.joining(", "))
-                                + "]}'."));
+                        "To publish them, write 'discovery: {names: [" + namesWith(names) + "]}' into services.yaml."
+                                + " To keep one to its node, list it there with a leading '!'."));
+    }
+
+    /** A name in the list would keep all others local, unless the list has a pattern for them. */
+    private String namesWith(List<PassthroughName> more) {
+        List<String> listed = registry.discovery().names();
+        boolean takesAll = listed.stream().allMatch(name -> name.startsWith("!"));
+        return Stream.of(
+                        Stream.of("*").filter(_ -> takesAll),
+                        listed.stream(),
+                        more.stream().map(PassthroughName::host))
+                .flatMap(names -> names)
+                .distinct()
+                .map(name -> '"' + name + '"')
+                .collect(Collectors.joining(", "));
     }
 
     private boolean isClosedAt(NodeName entry, NodeName owner, PassthroughName name) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeSpecificSettingsRewriterTest {
     private static NodeSpecificSettingsRewriter to(String publicAddress, String watcher) {
         return new NodeSpecificSettingsRewriter(
-                new Host("one.example.org", "10.8.0.1", "198.51.100.11", "172.17.0.1", ""),
-                new Host("two.example.org", "10.8.0.2", publicAddress, "172.18.0.1", watcher));
+                new Host("one.example.org", "10.8.0.1", "198.51.100.11", "172.17.0.1", true, ""),
+                new Host("two.example.org", "10.8.0.2", publicAddress, "172.18.0.1", false, watcher));
     }
 
     @Test
@@ -51,7 +51,7 @@ class NodeSpecificSettingsRewriterTest {
             198.51.100.11         | 192.0.2.2 | dns: {address: 192.0.2.9} | dns: {address: 192.0.2.9}
             {static: [192.0.2.1]} | 192.0.2.2 | ''                        | dns: {address: "192.0.2.2"}
             10.8.0.1              | ''        | ''                        | dns: {address: "10.8.0.2"}
-            {interface: eth0}     | ''        | ''                        | dns: {address: {interface: eth0}}
+            {interface: eth0}     | ''        | ''                        | ''
             198.51.100.11         | ''        | ''                        | ''
             """)
     void noNodePublishesTheAddressOfAnother(String written, String publicAddress, String present, String result) {
@@ -59,6 +59,18 @@ class NodeSpecificSettingsRewriterTest {
                         .of("watcher.yaml", "dns: {address: " + written + "}\n")
                         .strip())
                 .isEqualTo(result);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, '', true", "false, 'public: true', true", "false, '', false", "true, 'public: false', false"})
+    void onlyAPublicNodeGetsAWayToLookItsAddressUp(boolean hasPublicInterface, String watcher, boolean gets) {
+        NodeSpecificSettingsRewriter rewriter = new NodeSpecificSettingsRewriter(
+                new Host("one", "10.8.0.1", "", "", true, ""),
+                new Host("two", "10.8.0.2", "", "", hasPublicInterface, watcher));
+
+        assertThat(rewriter.of("watcher.yaml", "dns: {address: {echo: ['https://ip.example.org']}}\n")
+                        .contains("echo"))
+                .isEqualTo(gets);
     }
 
     @Test
