@@ -188,6 +188,7 @@ class ChangedDefaultsIT {
         try {
             assertThat(affected(""))
                     .containsPattern("lone.example.org.* on alder only to private clients.*\n.*'--public alder'");
+            assertThat(typed("lint")).containsPattern("note: .*lone.example.org.* on alder .*'public: true'");
         } finally {
             fleet.network().ip("alder", "addr add " + alder.publicAddress() + "/24 dev eth0");
         }

@@ -145,14 +145,21 @@ class PassThroughIT {
     }
 
     @Test
-    void anotherPortIsServedWhereANodeHasAnEntryPointThere() {
+    void anotherPortIsServedWhereANodeHasAnEntryPointThereAndToStrangersOnlyIfItsNameIsListed() {
+        ClientRequest sql = ClientRequest.of("https://sql.example.org:5432/");
+        fleet.services("discovery: {names: ['*.example.org']}");
         PassthroughSites.publish(
                 alder, "sql", "", "entryPoints: [db], tls: {}", PassthroughSites.address(alder, "sql", false));
 
         Reports.eventually(
-                () -> assertThat(ask(Source.STRANGER, birch, ClientRequest.of("https://sql.example.org:5432/"))
-                                .container())
-                        .isEqualTo("sql"));
+                () -> assertThat(ask(Source.LAN, birch, sql).container()).isEqualTo("sql"));
+        assertThat(ask(Source.STRANGER, birch, sql).reachedContainer()).isFalse();
+        Reports.awaitOutput(alder, "status", "discovery: {names: [\"*.example.org\", \"sql.example.org\"]}");
+
+        fleet.services("discovery: {names: ['*', sql.example.org]}");
+
+        Reports.eventually(
+                () -> assertThat(ask(Source.STRANGER, birch, sql).container()).isEqualTo("sql"));
         PassthroughSites.awaitReason(cedar, "sql", "no entry point at port 5432");
         assertThat(ask(Source.STRANGER, birch, ClientRequest.of(Sites.url("sql")))
                         .reachedContainer())

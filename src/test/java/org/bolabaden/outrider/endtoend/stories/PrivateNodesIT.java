@@ -72,6 +72,13 @@ class PrivateNodesIT {
                         .container("bare", "traefik.enable=false", "outrider.http=bare.example.org:9000")
                         .publishedAt(9301));
         PassthroughSites.publish(alder, "vault");
+        alder.docker()
+                .run(
+                        "mail",
+                        "traefik.tcp.routers.mail.rule=HostSNI(`mail.example.org`)",
+                        "traefik.tcp.routers.mail.entrypoints=websecure",
+                        "traefik.tcp.routers.mail.tls=true",
+                        "outrider.public=true");
         cedar.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
         for (FleetNode node : List.of(alder, cedar)) {
             node.docker().run("wiki", rule("wiki", "Host(`wiki.example.org`)"));
@@ -115,14 +122,14 @@ class PrivateNodesIT {
                 .isNotEqualTo(200);
     }
 
-    @Test
-    void aTunnelAtAPrivateAddressIsNoPrivateClient() {
-        office.awaitStatus(200, birch, Sites.url("photos"));
+    @ParameterizedTest
+    @ValueSource(strings = {"photos", "bare", "listed"})
+    void aTunnelAtAPrivateAddressIsNoPrivateClient(String site) {
+        office.awaitStatus(200, birch, Sites.url(site));
 
         assertThat(office.ask(
                                 birch,
-                                ClientRequest.of(Sites.url("photos"))
-                                        .with("Cf-Connecting-Ip", Source.STRANGER.address()))
+                                ClientRequest.of(Sites.url(site)).with("Cf-Connecting-Ip", Source.STRANGER.address()))
                         .status())
                 .isEqualTo(418);
     }
@@ -130,6 +137,7 @@ class PrivateNodesIT {
     @Test
     void publishedSitesAndThoseOfPublicNodesAreForAllClients() {
         stranger.awaitStatus(200, birch, Sites.url("given"));
+        PassthroughSites.awaitServed(fleet, birch, "mail", alder);
         stranger.awaitStatus(200, birch, Sites.url("shop"));
         office.awaitStatus(200, alder, Sites.url("shop"));
     }
@@ -147,7 +155,14 @@ class PrivateNodesIT {
     @Test
     void theCommandsNameThePrivateSitesAndTheLines() {
         Reports.eventually(() -> assertThat(birch.outrider().run("status").text())
-                .contains("All is well", "photos.example.org", "'public: true'", "'outrider.public: true'"));
+                .contains(
+                        "All is well",
+                        "photos.example.org",
+                        "listed.example.org",
+                        "bare.example.org",
+                        "vault.example.org",
+                        "'public: true'",
+                        "'outrider.public: true'"));
         assertThat(birch.outrider().run("explain", "photos.example.org").text()).contains("only from private clients");
     }
 

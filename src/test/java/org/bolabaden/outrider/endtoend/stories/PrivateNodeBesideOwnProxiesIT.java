@@ -1,0 +1,115 @@
+package org.bolabaden.outrider.endtoend.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
+import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.NodeHaproxy;
+import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.Source;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * alder has no public address. birch has no HAProxy, so it takes the hop by headers, and cedar serves the listed sites
+ * with builtin:haproxy-http too.
+ */
+@Tag("long")
+class PrivateNodeBesideOwnProxiesIT {
+    private static final int HAPROXY_PORT = 8081;
+
+    private static Fleet fleet;
+    private static FleetNode birch;
+    private static FleetNode cedar;
+    private static FleetClient stranger;
+    private static FleetClient office;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        fleet = new Fleet(directory, 3);
+        FleetNode alder = fleet.node(1);
+        birch = fleet.node(2);
+        cedar = fleet.node(3);
+        stranger = fleet.client(Source.STRANGER);
+        office = fleet.client(Source.LAN);
+        fleet.network().ip("alder", "addr del " + alder.publicAddress() + "/24 dev eth0");
+        serveHttpByHaproxy(cedar);
+        fleet.services("""
+                http:
+                  listed.example.org: {backends: ['alder:9000']}
+                  given.example.org: {backends: ['alder:9000'], public: true}
+                  nas.lan: {backends: ['birch:9000']}
+                """);
+        Sites.publish(alder, "photos");
+        alder.label(
+                "nas", "http: {routers: {nas: {rule: 'Host(`nas.home.arpa`)', entryPoints: [web], service: photos}}}");
+        fleet.start();
+    }
+
+    private static void serveHttpByHaproxy(FleetNode node) {
+        NodeHaproxy haproxy = node.haproxy();
+        node.outrider()
+                .withHaproxy()
+                .set(
+                        "haproxy",
+                        "{socket: %s, master_socket: %s, http_bind: ':%d'}"
+                                .formatted(haproxy.socket(), haproxy.masterSocket(), HAPROXY_PORT))
+                .set(
+                        "templates",
+                        "[{input: 'builtin:traefik-http', output: %s}, {input: 'builtin:haproxy-http', output: %s}]"
+                                .formatted(node.outrider().rendered(), haproxy.rendered()));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (fleet != null) {
+            fleet.close();
+        }
+    }
+
+    private static ClientRequest atHaproxy(String host) {
+        return ClientRequest.of("http://" + host + ":" + HAPROXY_PORT + "/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://photos.example.org/", "http://nas.home.arpa/"})
+    void theHopByHeadersCarriesOnlyPrivateClientsWhateverAStrangerClaims(String url) {
+        office.awaitStatus(200, birch, url);
+        ClientRequest plain = ClientRequest.of(url);
+
+        assertThat(stranger.ask(birch, plain).status()).isEqualTo(403);
+        assertThat(List.of(
+                        plain.with("X-Forwarded-For", Source.LAN.address()),
+                        plain.with("X-Outrider-Hop", "1").with("X-Outrider-List", "private"),
+                        plain.with("X-Outrider-Hop", "2").with("Proxy-Authenticate", "Outrider 0")))
+                .noneMatch(forged -> stranger.ask(birch, forged).reachedContainer());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listed.example.org", "nas.lan"})
+    void haproxyGivesAPrivateSiteNeitherToAStrangerNorToATunnel(String host) {
+        stranger.awaitStatus(403, cedar, atHaproxy(host));
+        office.awaitStatus(200, cedar, atHaproxy(host));
+
+        assertThat(office.ask(cedar, atHaproxy(host).with("X-Forwarded-For", Source.STRANGER.address()))
+                        .status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void haproxyGivesAPublishedSiteToAllClients() {
+        stranger.awaitStatus(403, cedar, atHaproxy("listed.example.org"));
+
+        stranger.awaitStatus(200, cedar, atHaproxy("given.example.org"));
+    }
+}
