@@ -28,7 +28,6 @@ public final class RouteJson {
     private static final Set<String> OF_ROUTE = Set.of(
             "host router service port rule whole path priority secure plain login http2 sticky since allowed gone conditional legs"
                     .split(" "));
-    // 0.7.0 writes "excused", which has no effect here.
     private static final Set<String> OF_VARIANT =
             Set.of("priority highest tls_options needs door cause certain excused allowed repeated".split(" "));
     private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
@@ -112,7 +111,9 @@ public final class RouteJson {
             into.put("needs", requirements.level().name().toLowerCase(Locale.ROOT))
                     .put("door", requirements.exactEntryPoint())
                     .put("cause", requirements.cause())
-                    .put("certain", requirements.certain());
+                    .put("certain", requirements.certain())
+                    // A key of the released format. It is not read.
+                    .put("excused", false);
             requirements.allowed().forEach(into.putArray("allowed")::add);
             requirements.repeated().forEach(into.putArray("repeated")::add);
         }
