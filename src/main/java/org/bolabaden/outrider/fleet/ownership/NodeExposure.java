@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.fleet.ownership;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -17,8 +15,7 @@ import org.bolabaden.outrider.support.names.PublicAddressClassifier;
  * @param declared whether its watcher.yaml says so, and not just its addresses
  * @param published the hosts of its containers with the label {@code outrider.public}, sorted
  */
-@RegisterForReflection
-public record NodeExposure(@JsonProperty("public") boolean isPublic, boolean declared, List<String> published) {
+public record NodeExposure(boolean isPublic, boolean declared, List<String> published) {
     public NodeExposure {
         published = List.copyOf(published);
     }
