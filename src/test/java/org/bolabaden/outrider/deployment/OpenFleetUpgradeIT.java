@@ -46,7 +46,10 @@ class OpenFleetUpgradeIT {
             String token = first.sh("cat /etc/bolabaden/secrets/status_token").strip();
             assertThat(status(first, "")).isEqualTo("200");
 
-            assertThat(first.sh(UPGRADE + " --clients-ready")).contains("all nodes have");
+            assertThat(first.sh(UPGRADE + " --clients-ready --private node1 --public node2"))
+                    .contains("all nodes have");
+            assertThat(first.sh("grep ^public: /etc/bolabaden/watcher.yaml")).isEqualTo("public: false\n");
+            assertThat(second.sh("grep ^public: /etc/bolabaden/watcher.yaml")).isEqualTo("public: true\n");
 
             for (Host host : List.of(first, second)) {
                 assertThat(status(host, "") + " " + status(host, "-u :" + token))
