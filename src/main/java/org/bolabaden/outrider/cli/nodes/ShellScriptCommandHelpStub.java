@@ -44,6 +44,12 @@ public abstract class ShellScriptCommandHelpStub extends BaseCommand {
         @Option(names = "--downgrade", description = "Allow a downgrade")
         boolean downgrade;
 
+        @Option(names = "--public", description = "Its sites are meant for the internet")
+        boolean isPublic;
+
+        @Option(names = "--private", description = "Public nodes give its sites only to private clients")
+        boolean isPrivate;
+
         @Option(names = "--profiles", description = "The host's Compose profiles, such as edge or redis")
         String profiles = "";
 
@@ -115,6 +121,18 @@ public abstract class ShellScriptCommandHelpStub extends BaseCommand {
                 arity = "0..1",
                 description = "A checkout or an unpacked release; default: the version of this node")
         String directory = "";
+
+        @Option(names = "--public", paramLabel = "NODE", description = "Its sites are meant for the internet")
+        List<String> publicNodes = new ArrayList<>();
+
+        @Option(
+                names = "--private",
+                paramLabel = "NODE",
+                description = "Public nodes give its sites only to private clients")
+        List<String> privateNodes = new ArrayList<>();
+
+        @Option(names = "--clients-ready", description = "Go on, because the listed clients have their tokens")
+        boolean clientsReady;
 
         @Option(names = "--image", description = "The published image of the new version")
         String image = "";

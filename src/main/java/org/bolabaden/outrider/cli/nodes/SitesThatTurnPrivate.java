@@ -72,7 +72,7 @@ record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRout
     Stream<Finding> findings() {
         NodeName self = exposure.self();
         PrivateSiteNotes notes = notes();
-        String fix = "Add '--public %s' to 'outrider upgrade' to keep them open, or '--private %s' to close them."
+        String fix = "Add '--public %s' at the command's end to keep them open, or '--private %s' to close them."
                 .formatted(self, self);
         return Stream.concat(
                 notes.ofNode(self).map(closed -> new Finding(closed.change(), fix)).stream(),
