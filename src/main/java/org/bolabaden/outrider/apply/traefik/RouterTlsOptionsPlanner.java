@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.render.model.HostMatcherSyntaxSelector;
+import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.OfService;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules.Patterns;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
@@ -33,6 +34,19 @@ record RouterTlsOptionsPlanner(
             return new OfService(false, false, false, planned.priority(), List.of(), List.of());
         }
         Optional<String> demanding = own.or(entryPoints::options).filter(entryPoints::mayDemandCertificate);
+        Optional<HostPattern> opened = demanding
+                .filter(_ -> planned.open())
+                .flatMap(options -> service.hosts().stream()
+                        .filter(host -> syntax.losesOptions(host.text(), options, traefik))
+                        .findFirst());
+        if (opened.isPresent()) {
+            hold(
+                    service,
+                    "is not served: another router for " + opened.get().text()
+                            + " has the default TLS options, so Traefik would drop " + demanding.orElseThrow()
+                            + " and ask for no client certificate; remove that router, or give it another host");
+            return new OfService(false, false, false, RouterCoexistenceRules.ABOVE_LABELS, List.of(), List.of());
+        }
         if (planned.open()) {
             noteOtherOptions(service, own.or(() -> demanding).orElse(""));
         }

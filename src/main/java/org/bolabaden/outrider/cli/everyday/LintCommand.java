@@ -262,14 +262,17 @@ public final class LintCommand extends JsonOutputBaseCommand {
             Path where, NodeSettings settings, Registry registry, Stream<ClosedByDefault> byFiles) {
         Map<String, String> bySubject = new LinkedHashMap<>();
         byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
-        if (where.equals(configOption())) {
-            PendingPrivateSites.of(settings, registry)
-                    .forEach(closed -> bySubject.put(closed.subject(), closed.line()));
-            Stream.of(CauseKind.CLOSED_BY_DEFAULT, CauseKind.GUARDS)
-                    .flatMap(kind -> sidecarCauses(settings, kind))
-                    .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
+        if (!where.equals(configOption())) {
+            return bySubject.values();
         }
-        return bySubject.values();
+        PendingPrivateSites.of(settings, registry).forEach(closed -> bySubject.put(closed.subject(), closed.line()));
+        sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
+                .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
+        // Subjects are unique only within a kind.
+        return Stream.concat(
+                        bySubject.values().stream(),
+                        sidecarCauses(settings, CauseKind.GUARDS).map(LintCommand::line))
+                .toList();
     }
 
     private static Stream<JsonNode> sidecarCauses(NodeSettings settings, CauseKind kind) {

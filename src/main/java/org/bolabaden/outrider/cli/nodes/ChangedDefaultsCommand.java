@@ -73,20 +73,21 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
             boolean hasDocker = settings.discovery()
                     .flatMap(discovery -> discovery.docker())
                     .isPresent();
+            SitesThatTurnPrivate sites = SitesThatTurnPrivate.of(
+                    settings,
+                    registry,
+                    saved,
+                    LocalInterfaceAddresses.read().all(),
+                    PeerReportsFile.in(settings.stateDir()).read(),
+                    List.of(publicNodes.split(",", -1)));
             return new ChangedDefault.Node(
                     self.value(),
                     settings,
                     registry,
                     hasDocker ? SharedName.of(saved, self) : List.of(),
                     hasDocker ? new DockerApi(docker).containers() : List.of(),
-                    LessProtectedCopies.of(saved, registry, self, Instant.now()),
-                    SitesThatTurnPrivate.of(
-                            settings,
-                            registry,
-                            saved,
-                            LocalInterfaceAddresses.read().all(),
-                            PeerReportsFile.in(settings.stateDir()).read(),
-                            List.of(publicNodes.split(",", -1))),
+                    LessProtectedCopies.of(saved, registry, sites.exposure(), Instant.now()),
+                    sites,
                     ListedSitesThatClose.of(settings, registry));
         }
 

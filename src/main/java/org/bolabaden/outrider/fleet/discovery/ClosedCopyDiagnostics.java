@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
@@ -12,11 +13,27 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
-/** Reports the copies that are closed because another copy has stricter access control. Pure. */
+/** Reports the copies and the entry point that are closed because another node's has stricter access control. Pure. */
 record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {
 
     Stream<Cause> causes(Instant now) {
-        return closed().map(refusal -> cause(refusal, now));
+        return Stream.concat(closed().map(refusal -> cause(refusal, now)), detour(now).stream());
+    }
+
+    private Optional<Cause> detour(Instant now) {
+        NodeName self = discovered.self();
+        return discovered
+                .shared()
+                .registry()
+                .hopConfig()
+                .detour()
+                .map(detour -> Cause.ofConfiguration(
+                        CauseKind.GUARDS,
+                        "entry point " + self,
+                        "the clients of " + self + " must enter at " + detour.via(),
+                        detour.reason(self),
+                        detour.remedy(),
+                        now));
     }
 
     /** Returns a warning for each copy that was not closed before. */

@@ -63,14 +63,14 @@ public record StricterCopyRule(
                 .toList();
     }
 
-    /** A label outranks a pattern of services.yaml, so it needs access control of its own, or an entry there. */
+    /** A label outranks a pattern of services.yaml, so it needs access control of its own, or its {@code nodes} there. */
     private Optional<RejectedHostNameClaim> belowPattern(RouteClaim claim, List<HostPattern> patterns) {
         return patterns.stream()
                 .filter(pattern -> !claim.isProtected()
                         && !claim.isPassthrough()
                         && pattern.takes(claim.host().text()))
                 .findFirst()
-                .filter(_ -> !rules.registry().discovery().hasEntry(claim.host())
+                .filter(_ -> !isListed(claim)
                         && rules.whyNot(claim.host().text(), claim.node()).isEmpty())
                 .map(pattern -> RejectedHostNameClaim.belowProtectedPattern(claim, pattern));
     }
@@ -92,9 +92,7 @@ public record StricterCopyRule(
      * itself, or another router of its container, if {@code strict} protects a path that this claim's node leaves open.
      */
     private Optional<RouteClaim> copyOf(RouteClaim claim, RouteClaim strict, List<RouteClaim> ofHost) {
-        boolean listed =
-                !rules.registry().discovery().of(claim.host().text()).nodes().isEmpty();
-        if (new CopyComparison(claim, strict, listed).closes()) {
+        if (new CopyComparison(claim, strict, isListed(claim)).closes()) {
             return Optional.of(strict);
         }
         boolean leavesPathOpen = claim.source() == Source.TRAEFIK
@@ -132,6 +130,10 @@ public record StricterCopyRule(
         return other.runs()
                 && (other.hasRuleOf(removed) || other.requests().all() || CopyComparison.haveOneName(other, claim))
                 && (other.serves(EntryPointScheme.HTTPS) || !removed.serves(EntryPointScheme.HTTPS));
+    }
+
+    private boolean isListed(RouteClaim claim) {
+        return !rules.registry().discovery().of(claim.host().text()).nodes().isEmpty();
     }
 
     private static Stream<RouteClaim> onNodeOf(RouteClaim claim, List<RouteClaim> ofHost) {

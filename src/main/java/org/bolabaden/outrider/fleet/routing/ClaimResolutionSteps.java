@@ -23,6 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.RouteServices;
+import org.bolabaden.outrider.fleet.discovery.services.StricterEntryPoint;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
@@ -105,7 +106,8 @@ record ClaimResolutionSteps(
                     labelled.configured(),
                     mergeInput,
                     choices,
-                    new PrivateSiteApplier(exposure, choices).addTo(shared),
+                    new StricterEntryPoint(choices.routesByNode(), turnApplier.nodes(), exposure)
+                            .addTo(new PrivateSiteApplier(exposure, choices).addTo(shared)),
                     previous.state,
                     input.now());
         });

@@ -95,6 +95,16 @@ class AccessControlOfServicesTest {
         }
     }
 
+    @Test
+    void aRouterWithTheDefaultTlsOptionsDoesNotOpenAHostThatDemandsClientCertificates() throws Exception {
+        try (ProtectedEdge edge = new ProtectedEdge(directory, "asDefault: false", """
+                hook: {rule: "Host(`shop.example.org`) && Path(`/hook`)", service: theirs, tls: {}}""")) {
+            edge.serve("shop.example.org: {https: {options: staff@file}, OURS}", true);
+
+            assertThat(edge.get(SHOP + "/")).doesNotContain("ours");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRateLimitCountsPagesStylesFormsAndPatternsTogether(boolean knowsRelease) throws Exception {

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.ContainerErrors;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.ErringOwner;
@@ -48,12 +50,14 @@ class InstalledFleetIT {
             assertErrorsAreNamedAndFixed(fleet);
             new WrongResponses(fleet, owner, other).assertNoneIsWell();
             assertANewContainerIsSeenAfterALiveRestore(fleet);
-            assertALoginAtOnlyOneEntryPointIsReported(other, owner);
+            assertALoginAtOnlyOneEntryPointHoldsAtBoth(fleet, other, owner);
 
             owner.docker().stop("shop");
             await().atMost(Daemon.TIMEOUT)
                     .pollInSameThread()
-                    .until(() -> stranger.ask(owner, SHOP).status() != 200);
+                    .until(() -> stranger.ask(owner, ClientRequest.of(SHOP).loggedIn())
+                                    .status()
+                            != 200);
 
             owner.installed().program("docker-filter").kill();
             Reports.eventually(
@@ -62,15 +66,26 @@ class InstalledFleetIT {
         }
     }
 
-    private static void assertALoginAtOnlyOneEntryPointIsReported(FleetNode protectedNode, FleetNode open) {
-        protectedNode.label("gate", "http: {middlewares: {gate: {basicAuth: {users: ['ann:x']}}}}");
+    private static void assertALoginAtOnlyOneEntryPointHoldsAtBoth(
+            Fleet fleet, FleetNode protectedNode, FleetNode open) {
+        protectedNode.label(
+                "gate", "http: {middlewares: {gate: {basicAuth: {users: ['%s']}}}}".formatted(AuthServer.BASIC_USER));
         protectedNode.installed().traefikYml().add("entryPoints: {websecure: {http: {middlewares: [gate@file]}}}");
         protectedNode.traefik().kill();
         protectedNode.traefik().start();
 
+        FleetClient stranger = fleet.client(Source.STRANGER);
+        ClientRequest shop = ClientRequest.of(SHOP);
+        stranger.awaitStatus(401, open, SHOP);
+        assertThat(stranger.ask(open, shop.with("X-Outrider-Hop", "2").with("Proxy-Authenticate", "Outrider released"))
+                        .status())
+                .isEqualTo(401);
+        Reports.eventually(() -> assertThat(stranger.ask(open, shop.loggedIn()).seen("x-forwarded-for"))
+                .isEqualTo(Source.STRANGER.address()));
         Reports.eventually(
                 () -> assertThat(Reports.overview(open).path("causes").toString())
                         .contains("gate@file (access control: basicauth)", "has no middleware", "sudo outrider apply"));
+        assertThat(open.outrider().run("lint").text()).contains("must enter at " + protectedNode.name(), "gate@file");
     }
 
     /** Three of the errors of {@link LongMistakes}, without its limit of time. */

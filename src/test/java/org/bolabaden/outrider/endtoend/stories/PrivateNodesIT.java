@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.endtoend.rig.AuthServer;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetClient;
@@ -79,6 +80,13 @@ class PrivateNodesIT {
                         "traefik.tcp.routers.mail.entrypoints=websecure",
                         "traefik.tcp.routers.mail.tls=true",
                         "outrider.public=true");
+        alder.docker()
+                .run(
+                        "board",
+                        rule("board", "Host(`board.example.org`)"),
+                        "traefik.http.routers.board.middlewares=staff",
+                        "traefik.http.middlewares.staff.basicauth.users=" + AuthServer.BASIC_USER);
+        cedar.docker().run("board", rule("board", "Host(`board.example.org`)"));
         cedar.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
         for (FleetNode node : List.of(alder, cedar)) {
             node.docker().run("wiki", rule("wiki", "Host(`wiki.example.org`)"));
@@ -150,6 +158,22 @@ class PrivateNodesIT {
         assertThat(IntStream.range(0, 20)
                         .mapToObj(_ -> stranger.ask(birch, Sites.url("wiki")).body()))
                 .allMatch(body -> body.contains("cedar"));
+    }
+
+    @Test
+    @Order(0)
+    void aLoginOnThePrivateNodeClosesThePublicCopyAndPublishesNothing() {
+        ClientRequest board = ClientRequest.of(Sites.url("board"));
+        for (FleetNode node : List.of(birch, cedar)) {
+            office.awaitStatus(401, node, Sites.url("board"));
+
+            assertThat(office.ask(node, board.loggedIn()).seen("node")).isEqualTo(alder.name());
+            assertThat(stranger.ask(node, board.loggedIn()).status()).isEqualTo(403);
+        }
+        Reports.eventually(() -> assertThat(cedar.outrider().run("lint").text())
+                .contains("the copy of board.example.org on cedar is closed", "nodes: [cedar]"));
+
+        cedar.docker().remove("board");
     }
 
     @Test

@@ -106,9 +106,14 @@ public record HopCountRouterRules(
      * left, and get 418.
      */
     private Optional<String> handedOver() {
-        return inTurn.map(mark -> "(" + header(HopHeaders.SECRET, mark.header())
+        return inTurn.map(mark -> sentBy(mark, peers));
+    }
+
+    /** Returns the Traefik condition that the node with that mark has sent a request, by either hop. */
+    static String sentBy(HopSecret mark, List<String> peers) {
+        return "(" + header(HopHeaders.SECRET, mark.header())
                 + (peers.isEmpty() ? "" : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
-                + ")");
+                + ")";
     }
 
     /**

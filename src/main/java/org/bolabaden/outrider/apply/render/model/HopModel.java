@@ -92,6 +92,15 @@ public record HopModel(
                 List.of());
     }
 
+    /** The value of X-Outrider-To of the routers that have one; empty if none has. */
+    public String detour() {
+        return closed.stream()
+                .map(Refusal::to)
+                .filter(to -> !to.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     /** The ranges of private addresses, separated by spaces. */
     public String privateRanges() {
         return String.join(" ", AddressRange.PRIVATE);
@@ -169,12 +178,20 @@ public record HopModel(
     }
 
     /**
-     * A router of Traefik that refuses all its requests.
+     * A router of Traefik that keeps its requests from this node's other routers.
      *
      * @param rule free text, which a template must quote
      * @param entryPoint where its requests arrive
      * @param tls whether it has to ask for TLS
      * @param options the TLS options that it gives its host; empty for none
+     * @param to the value of X-Outrider-To that leads to the node at which they must enter; empty if they are refused
      */
-    public record Refusal(String name, String rule, int priority, String entryPoint, boolean tls, String options) {}
+    public record Refusal(
+            String name, String rule, int priority, String entryPoint, boolean tls, String options, String to) {
+        /** Leaves out the key. */
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.Service;
@@ -225,10 +226,15 @@ final class HopModelFactory {
             Plan plan, NodeSettings.Traefik traefik, RouterCoexistenceRules routers) {
         HopConfig hopConfig = plan.hopConfig();
         boolean byRouter = routers.checksTlsOptionsByRouter(traefik);
-        return Stream.concat(hopConfig.closed().stream(), withheld(plan))
-                .flatMap(closed -> HopEntryPoint.of(closed.scheme(), hopConfig.here(), traefik)
-                        .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.syntax()))
-                        .stream())
+        BiFunction<HopConfig.Closed, String, Stream<HopModel.Refusal>> router =
+                (closed, to) -> HopEntryPoint.of(closed.scheme(), hopConfig.here(), traefik)
+                        .map(entryPoint -> refusal(closed, entryPoint, byRouter, routers.syntax(), to))
+                        .stream();
+        DetourRules detour = new DetourRules(hopConfig);
+        return Stream.concat(
+                        Stream.concat(hopConfig.closed().stream(), withheld(plan))
+                                .flatMap(closed -> router.apply(closed, "")),
+                        detour.requests().flatMap(closed -> router.apply(closed, detour.to())))
                 .toList();
     }
 
@@ -264,7 +270,11 @@ final class HopModelFactory {
      *     would take for a conflict
      */
     private static HopModel.Refusal refusal(
-            HopConfig.Closed closed, HopEntryPoint entryPoint, boolean byRouter, HostMatcherSyntaxSelector syntax) {
+            HopConfig.Closed closed,
+            HopEntryPoint entryPoint,
+            boolean byRouter,
+            HostMatcherSyntaxSelector syntax,
+            String to) {
         Optional<HostMatcherSyntaxSelector.OfRoute> tls = byRouter
                 ? closed.tlsOptions()
                         .map(options -> syntax.ofRefusal(closed.host().text(), options, entryPoint))
@@ -284,6 +294,7 @@ final class HopModelFactory {
                 closed.priority(),
                 entryPoint.entryPoint(),
                 entryPoint.tls() || (byRouter && closed.scheme() == EntryPointScheme.HTTPS),
-                tls.map(HostMatcherSyntaxSelector.OfRoute::options).orElse(""));
+                tls.map(HostMatcherSyntaxSelector.OfRoute::options).orElse(""),
+                to);
     }
 }

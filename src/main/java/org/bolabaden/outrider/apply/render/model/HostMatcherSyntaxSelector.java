@@ -252,6 +252,12 @@ public final class HostMatcherSyntaxSelector {
                 .findFirst();
     }
 
+    /** Returns true if Traefik would serve a service's host with the default options of such a router. */
+    public boolean losesOptions(String host, String named, NodeSettings.Traefik traefik) {
+        return lackedByTheUser(host, named, traefik).isPresent()
+                && !ofService(List.of(host), named, traefik, Optional.empty()).dotted();
+    }
+
     /**
      * Returns true if a router of the user's gives the host other TLS options than a service's routers have, which name
      * those or none.

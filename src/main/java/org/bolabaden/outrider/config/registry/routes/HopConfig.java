@@ -24,6 +24,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param secrets by which the nodes know each other's requests
  * @param returnPaths for each route whose copy here may share its clients, this node's entry points by which the
  *     clients that it keeps come back to its labels
+ * @param detour the requests that must enter the fleet at another node
  */
 public record HopConfig(
         Optional<Listener> listener,
@@ -32,7 +33,8 @@ public record HopConfig(
         String cas,
         TraefikEntryPointNames here,
         HopSecrets secrets,
-        Map<ServiceName, List<Target>> returnPaths) {
+        Map<ServiceName, List<Target>> returnPaths,
+        Optional<EntryPointDetour> detour) {
 
     /** The hop settings of a lone node: no listener, no refused routes and no peers. */
     public static final HopConfig NONE = among(List.of());
@@ -51,7 +53,7 @@ public record HopConfig(
             String cas,
             TraefikEntryPointNames here,
             HopSecrets secrets) {
-        this(listener, closed, peers, cas, here, secrets, Map.of());
+        this(listener, closed, peers, cas, here, secrets, Map.of(), Optional.empty());
     }
 
     /** Returns the settings of a node without discovery that has other nodes at these addresses. */
@@ -60,7 +62,11 @@ public record HopConfig(
     }
 
     public HopConfig withReturnPaths(Map<ServiceName, List<Target>> returnPaths) {
-        return new HopConfig(listener, closed, peers, cas, here, secrets, returnPaths);
+        return new HopConfig(listener, closed, peers, cas, here, secrets, returnPaths, detour);
+    }
+
+    public HopConfig with(EntryPointDetour other) {
+        return new HopConfig(listener, closed, peers, cas, here, secrets, returnPaths, Optional.of(other));
     }
 
     /**

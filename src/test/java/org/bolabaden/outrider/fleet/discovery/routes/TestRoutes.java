@@ -124,7 +124,7 @@ public final class TestRoutes {
         return new TraefikCapabilities.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
     }
 
-    private static NodeRoutes with(
+    public static NodeRoutes with(
             NodeRoutes routes, List<NodeRoutes.UnsharedRouter> localOnly, Optional<TraefikCapabilities> capabilities) {
         return new NodeRoutes(
                 routes.edge(),

@@ -98,7 +98,7 @@ class AccessControlOfCopiesTest {
     }
 
     @Test
-    void anOpenLabelBelowAProtectedPatternOfServicesYamlIsClosedUntilItHasAnEntry(@TempDir Path directory)
+    void anOpenLabelBelowAProtectedPatternOfServicesYamlIsClosedUntilItsNodeIsListed(@TempDir Path directory)
             throws ConfigurationException {
         String pattern = "discovery: {}\nhttp: {'*.example.org': {allow: [10.0.0.0/8], backends: ['node2:80']}%s}";
         Report own = node1(label("shop", WHOLE, 30));
@@ -110,6 +110,10 @@ class AccessControlOfCopiesTest {
                         .closed())
                 .extracting(HopConfig.Closed::rule, HopConfig.Closed::priority)
                 .containsExactly(tuple(WHOLE, 31));
+        assertThat(state(directory, pattern.formatted(", shop.example.org: {check: {path: /health}}"), own)
+                        .shared()
+                        .routes())
+                .isEmpty();
         assertThat(state(directory, pattern.formatted(", shop.example.org: {nodes: [node1]}"), own)
                         .shared()
                         .routes())
