@@ -311,7 +311,6 @@ class PassThroughIT {
                     .isEqualTo("alder");
         });
         birch.unlabel(name);
-        alder.unlabel(name);
     }
 
     @Test
