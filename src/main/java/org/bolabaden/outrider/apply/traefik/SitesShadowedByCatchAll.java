@@ -61,7 +61,8 @@ final class SitesShadowedByCatchAll {
         List<UserDefinedRouter> named = byHost.getOrDefault(host, List.of());
         List<UserDefinedRouter> some = Stream.concat(named.stream(), byPattern.stream())
                 .filter(router -> router.rule().reach(host) != RuleHostCoverage.NOTHING)
-                .filter(router -> named.isEmpty() || router.priority() > RouterCoexistencePlanner.LAST)
+                .filter(router ->
+                        named.isEmpty() || named.contains(router) || router.priority() > RouterCoexistencePlanner.LAST)
                 .toList();
         List<UserDefinedRouter> whole = some.stream()
                 .filter(router -> router.rule().reach(host) == RuleHostCoverage.ALL)

@@ -88,9 +88,12 @@ public final class DynamicConfigFileReader {
 
     /** The files that built-in templates write for Traefik. */
     static List<Path> outputs(List<Template> templates) {
-        return templates.stream()
+        return traefikOutputs(templates.stream().filter(Template::isBuiltinOrCopy));
+    }
+
+    private static List<Path> traefikOutputs(Stream<Template> templates) {
+        return templates
                 .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK)
-                .filter(template -> template.isBuiltinOrCopy())
                 .map(template -> template.output().toAbsolutePath().normalize())
                 .toList();
     }
@@ -107,7 +110,8 @@ public final class DynamicConfigFileReader {
      *     lead to no file
      */
     static List<Path> ofOthers(List<Template> templates, Consumer<Path> deciding) {
-        List<Path> ours = outputs(templates);
+        List<Path> builtin = outputs(templates);
+        List<Path> ours = builtin.isEmpty() ? traefikOutputs(templates.stream()) : builtin;
         return ours.stream()
                 .map(Path::getParent)
                 .distinct()
