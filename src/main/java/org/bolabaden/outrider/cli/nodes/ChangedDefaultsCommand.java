@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
-import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.fleet.peers.SavedPeer;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.observe.Event;
@@ -78,7 +78,7 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
                     registry,
                     saved,
                     LocalInterfaceAddresses.read().all(),
-                    PeerReportsFile.in(settings.stateDir()).read(),
+                    SavedPeer.readAll(settings.stateDir()),
                     List.of(publicNodes.split(",", -1)));
             return new ChangedDefault.Node(
                     self.value(),

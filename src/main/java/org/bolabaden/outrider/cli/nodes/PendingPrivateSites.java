@@ -8,8 +8,7 @@ import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
+import org.bolabaden.outrider.fleet.peers.SavedPeer;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
@@ -20,9 +19,9 @@ public final class PendingPrivateSites {
 
     /** Reads the saved state, and returns nothing once all peers say whether they are public: then the sidecar knows. */
     public static Stream<ClosedByDefault> of(NodeSettings settings, Registry registry) {
-        Map<NodeName, NodeReport> peers;
+        Map<NodeName, SavedPeer> peers;
         try {
-            peers = PeerReportsFile.in(settings.stateDir()).read();
+            peers = SavedPeer.readAll(settings.stateDir());
         } catch (IOException unreadable) {
             return Stream.empty();
         }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.SavedPeer;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PrivateSiteNotes;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.cause.ClosedByDefault;
  */
 record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRouting saved) {
     /**
-     * Judges a peer that does not say whether it is public by the addresses in its last report.
+     * Judges a peer that does not say whether it is public by its addresses.
      *
      * @param interfaces the addresses of this machine
      * @param named the nodes that are public although their addresses do not show it
@@ -38,7 +38,7 @@ record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRout
             Registry registry,
             SavedRouting saved,
             Set<InetAddress> interfaces,
-            Map<NodeName, NodeReport> peers,
+            Map<NodeName, SavedPeer> peers,
             List<String> named) {
         Map<NodeName, NodeExposure> all = new TreeMap<>();
         peers.forEach((peer, report) ->
@@ -60,7 +60,7 @@ record SitesThatTurnPrivate(FleetExposure exposure, Registry registry, SavedRout
         return new SitesThatTurnPrivate(new FleetExposure(self, all, List.of(), !peers.isEmpty()), registry, saved);
     }
 
-    private static boolean hasPublicAddress(NodeReport report) {
+    private static boolean hasPublicAddress(SavedPeer report) {
         return report.interfaces().stream().map(InetAddress::ofLiteral).anyMatch(NodeExposure::isPublicIpv4);
     }
 

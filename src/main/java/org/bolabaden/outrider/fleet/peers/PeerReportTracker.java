@@ -353,6 +353,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             listeners.planner().run();
             listeners.routing().run();
         }
+        if (!before.exposures().equals(after.exposures())) {
+            keep();
+            listeners.routing().run();
+        }
         if (!before.protectedSites().equals(after.protectedSites())) {
             keep();
             listeners.outputs().run();

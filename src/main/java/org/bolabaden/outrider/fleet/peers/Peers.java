@@ -303,8 +303,6 @@ public final class Peers implements PeerDrainSupplier {
         byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> ages.put(node, report.ages())));
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
         byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> gone.put(node, report.gone())));
-        Map<NodeName, Optional<NodeExposure>> exposures = new LinkedHashMap<>();
-        byNode.forEach((node, peer) -> peer.lastReport().ifPresent(report -> exposures.put(node, report.exposure())));
         return new LatestPeerReports(
                         routesByNode(),
                         containers(),
@@ -317,7 +315,13 @@ public final class Peers implements PeerDrainSupplier {
                                 .map(Peer::node)
                                 .collect(Collectors.toSet()))
                 .with(holders())
-                .withExposures(exposures);
+                .withExposures(exposures());
+    }
+
+    Map<NodeName, Optional<NodeExposure>> exposures() {
+        Map<NodeName, Optional<NodeExposure>> exposures = new LinkedHashMap<>();
+        byNode.forEach((node, peer) -> peer.lastReport().ifPresent(report -> exposures.put(node, report.exposure())));
+        return exposures;
     }
 
     private PeerHolderReports holders() {
