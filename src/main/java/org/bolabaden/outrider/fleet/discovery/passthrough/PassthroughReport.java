@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 
 /**
@@ -96,12 +95,5 @@ public final class PassthroughReport {
     @Override
     public String toString() {
         return claims + " " + stopped + " " + leases;
-    }
-
-    /** Returns the nodes that may pass the name through to this one. */
-    public Stream<NodeName> passedOnBy(PassthroughName name) {
-        return leases.granted().stream()
-                .filter(lease -> lease.name().equals(name))
-                .map(PassthroughLease::node);
     }
 }

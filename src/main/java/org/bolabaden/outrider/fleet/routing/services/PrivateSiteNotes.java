@@ -56,14 +56,16 @@ public record PrivateSiteNotes(
                                 + " With 'public: false' in watcher.yaml they stay private, and this note ends."));
     }
 
-    /** Returns the passthrough names at a node's further entry points that a public node passes on. */
+    /** Returns the passthrough names at a node's further entry points that another public node would close to strangers. */
     public Optional<ClosedByDefault> ofFurtherPorts(NodeName node) {
         List<PassthroughName> names = Stream.ofNullable(routes.get(node))
                 .map(NodeRoutes::passthrough)
                 .flatMap(report -> report.claims().stream()
-                        .filter(route -> !route.internal() && route.name().port() != PassthroughName.CLIENTS)
+                        .filter(route -> route.isShared()
+                                && !route.internal()
+                                && route.name().port() != PassthroughName.CLIENTS)
                         .map(PassthroughRoute::name)
-                        .filter(name -> report.passedOnBy(name).anyMatch(entry -> isClosedAt(entry, node, name))))
+                        .filter(name -> publicNodes().anyMatch(entry -> isClosedAt(entry, node, name))))
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
@@ -91,9 +93,9 @@ public record PrivateSiteNotes(
                 .collect(Collectors.joining(", "));
     }
 
-    private boolean isClosedAt(NodeName entry, NodeName owner, PassthroughName name) {
-        FleetExposure there = exposure.at(entry);
-        return !FleetExposure.isPrivateName(name.host())
+    private boolean isClosedAt(FleetExposure there, NodeName owner, PassthroughName name) {
+        return !there.self().equals(owner)
+                && !FleetExposure.isPrivateName(name.host())
                 && there.isFurtherPortClosed(owner, name.host(), registry.discovery());
     }
 
