@@ -109,7 +109,10 @@ class OwnersChangesTest {
         again();
 
         assertThat(node.etc().resolve("watcher.yaml")).content().containsOnlyOnce(READ_TOKEN);
-        assertThat(own).noneMatch(Files::isSymbolicLink).map(file -> Deployment.text(file).replace(READ_TOKEN, "")).isEqualTo(before);
+        assertThat(own)
+                .noneMatch(Files::isSymbolicLink)
+                .map(file -> Deployment.text(file).replace(READ_TOKEN, ""))
+                .isEqualTo(before);
         assertThat(node.etc().resolve("distribution.yaml")).doesNotExist();
         assertThat(node.etc().resolve("haproxy/base.cfg"))
                 .content()
