@@ -24,6 +24,7 @@ class OwnHttpClientsTest {
     private static final Set<String> OTHER_SERVERS = Set.of(
             "DeployedNodeIT.java",
             "LabelledNode.java",
+            "ListedLoginIT.java",
             "NodesInNamespaces.java",
             "SeedNode.java",
             "RecordedFleet.java");

@@ -84,7 +84,7 @@ record ConfigurationStages(
         DrainManager drains = new DrainManager(
                 state,
                 context.settings().node(),
-                peers.known(registry.running())::get,
+                peers.known(registry.running()),
                 events,
                 clock,
                 new ClockJumpTracker(clock, System::nanoTime));

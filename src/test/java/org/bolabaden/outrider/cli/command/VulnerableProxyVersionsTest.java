@@ -72,7 +72,7 @@ class VulnerableProxyVersionsTest {
                 .matcher(Deployment.text(Path.of("helm-free-deploy/compose.yaml")));
 
         assertThat(image.results())
-                .hasSize(5)
+                .hasSize(7)
                 .allSatisfy(found -> assertThat(releases.warning(
                                 Map.of("haproxy", "HAProxy", "traefik", "Traefik", "redis", "Redis")
                                         .get(found.group(1)),

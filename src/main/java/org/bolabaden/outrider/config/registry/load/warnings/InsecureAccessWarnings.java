@@ -21,16 +21,13 @@ import org.bolabaden.outrider.support.secret.PathWritableByOtherUsers;
  * the remedy. This class does no I/O; the caller supplies the details about files.
  */
 public final class InsecureAccessWarnings {
-    private final NodeSettings settings;
     private final List<String> lines = new ArrayList<>();
 
-    private InsecureAccessWarnings(NodeSettings settings) {
-        this.settings = settings;
-    }
+    private InsecureAccessWarnings() {}
 
     /** Returns the warnings that follow from the configuration alone. */
     public static List<String> of(NodeSettings settings, DistributionSettings distribution) {
-        InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings warnings = new InsecureAccessWarnings();
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
             warnings.warn(
@@ -52,7 +49,7 @@ public final class InsecureAccessWarnings {
             Registry registry,
             Collection<Path> files,
             Function<Path, Optional<PathWritableByOtherUsers>> writers) {
-        InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings warnings = new InsecureAccessWarnings();
         Set<Path> reported = new HashSet<>();
         PathCheck check = (setting, path, consequence) -> writers.apply(path)
                 .filter(open -> reported.add(open.at()))
@@ -95,7 +92,7 @@ public final class InsecureAccessWarnings {
      * @param isForEverybody tests whether the UNIX socket at a path is open to all users
      */
     public static List<String> ofSockets(NodeSettings settings, Predicate<Path> isForEverybody) {
-        InsecureAccessWarnings warnings = new InsecureAccessWarnings(settings);
+        InsecureAccessWarnings warnings = new InsecureAccessWarnings();
         NodeSettings.Haproxy haproxy = settings.haproxy();
         haproxy.socket().ifPresent(socket -> warnings.checkSocket("haproxy.socket", socket, isForEverybody));
         haproxy.masterSocket()
