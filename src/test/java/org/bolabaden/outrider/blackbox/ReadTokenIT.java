@@ -127,8 +127,7 @@ class ReadTokenIT {
         for (String path : List.of("/health", "/health/live", "/health/ready", "/health/started")) {
             assertThat(ask("GET " + path)).as(path).startsWith("HTTP/1.1 200");
         }
-        // For peers, who have a token of their own where one is set.
-        assertThat(ask("GET /api/v1/local")).startsWith("HTTP/1.1 200");
+        assertThat(ask("GET /api/v1/local")).as("the report for peers").startsWith("HTTP/1.1 401");
     }
 
     @Test
