@@ -247,7 +247,8 @@ final class RouterCoexistencePlanner {
                         && !isProtecting(entry.getKey())
                         && !userConfig.redirects(entry.getKey().middlewares()));
         Optional<UserDefinedRouter> protecting = taking.entrySet().stream()
-                .filter(entry -> protectsAll(entry.getKey(), entry.getValue(), open))
+                .filter(entry ->
+                        protectsAll(entry.getKey(), entry.getValue(), open) || missesAHost(entry.getKey(), hosts))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .or(() -> siblings(hosts)
@@ -328,6 +329,12 @@ final class RouterCoexistencePlanner {
         return (protects && coverage == RuleHostCoverage.ALL)
                 || (coverage == RuleHostCoverage.SOME && !open && !userConfig.redirects(router.middlewares()))
                 || (protects && !isExcludable(router));
+    }
+
+    /** Returns true if the paths that this router protects would be open at another host name of the same service. */
+    private boolean missesAHost(UserDefinedRouter router, Set<String> hosts) {
+        return isProtecting(router)
+                && hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleHostCoverage.NOTHING);
     }
 
     private static boolean isExcludable(UserDefinedRouter router) {

@@ -108,6 +108,19 @@ class RouterCoexistencePlannerTest {
     }
 
     @Test
+    void anAliasIsNoWayRoundALoginForSomePaths() {
+        String both = "(Host(`app.example.org`) || Host(`old.example.org`)) && PathPrefix(`/admin`)";
+        String one = "Host(`app.example.org`) && PathPrefix(`/admin`)";
+
+        assertThat(routers(decide(app().aliases("old.example.org"), List.of(), router(one, "auth@file")))
+                        .open())
+                .isFalse();
+        assertThat(routers(decide(app().aliases("old.example.org"), List.of(), router(both, "auth@file")))
+                        .open())
+                .isTrue();
+    }
+
+    @Test
     void aLoginStaysWhenItsRouterGoesWithItsContainer() {
         List<UserDefinedRouter> before =
                 decide(router("Host(`app.example.org`)", "auth@docker")).remembered();
