@@ -73,8 +73,8 @@ public record HopCountRouterRules(
     }
 
     /**
-     * The rule for the requests of a private site whose source is a proxy, a tunnel or a hop by headers. That address
-     * is private whoever the client is, so a public node refuses them. Empty otherwise.
+     * The rule by which a public node refuses a private site's requests from a proxy, a tunnel or a hop by headers.
+     * Those come from a private address even if the client is a stranger. Empty if this node refuses none.
      */
     public String proxied() {
         return privateClients.facesInternet()
