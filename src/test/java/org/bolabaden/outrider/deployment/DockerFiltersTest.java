@@ -13,12 +13,14 @@ import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
 import org.bolabaden.outrider.endtoend.rig.YamlFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The filters through which the installer's programs read Docker, each in a real HAProxy. */
+@Tag("slow")
 class DockerFiltersTest {
     private static final String ALLOYS = "alloy/haproxy.cfg";
     private static final String DESCRIPTION = """

@@ -18,11 +18,13 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Redis without a password, behind a real HAProxy at a private port, a shared private port and a public one. */
+@Tag("slow")
 class PrivatePortsTest {
     private static final String PRIVATE = "10.99.0.11";
     private static final String PUBLIC = "198.51.100.11";
