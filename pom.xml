@@ -14,43 +14,44 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The newest release whose artefacts all resolved. 3.40 is to be the long-term release. -->
+    <!-- The newest release whose artefacts all resolved. 3.40 lacks quarkus-messaging, and 4.0 further extensions. -->
     <quarkus.version>3.37.1</quarkus.version>
-    <jackson.version>2.22.4</jackson.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
+    <netty.version>4.1.142.Final</netty.version>
     <quarkus-netty.version>3.40.1.1</quarkus-netty.version>
     <vertx.version>4.5.36</vertx.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
+    <opentelemetry.version>1.69.0</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <openapi.version>4.3.5</openapi.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <acme4j.version>4.0.0</acme4j.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <errorprone.version>2.48.0</errorprone.version>
-    <nullaway.version>0.13.4</nullaway.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jmh.version>1.37</jmh.version>
+    <!-- Later releases have other terms of use. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.4.2</archunit.version>
-    <playwright.version>1.56.0</playwright.version>
-    <axe.version>4.10.2</axe.version>
+    <archunit.version>1.5.1</archunit.version>
+    <playwright.version>1.66.1</playwright.version>
+    <axe.version>4.11.3</axe.version>
     <native-crypto.version>2.5.0</native-crypto.version>
-    <json-schema-validator.version>3.0.4</json-schema-validator.version>
-    <compiler-plugin.version>3.15.0</compiler-plugin.version>
-    <surefire.version>3.5.4</surefire.version>
-    <enforcer.version>3.6.2</enforcer.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
+    <enforcer.version>3.8.0</enforcer.version>
     <antrun.version>3.2.0</antrun.version>
-    <cyclonedx.version>2.9.1</cyclonedx.version>
-    <jdeb.version>1.14</jdeb.version>
-    <spotless.version>3.1.0</spotless.version>
-    <palantir.version>2.89.0</palantir.version>
+    <cyclonedx.version>2.9.3</cyclonedx.version>
+    <jdeb.version>1.15</jdeb.version>
+    <spotless.version>3.12.0</spotless.version>
+    <palantir.version>2.103.0</palantir.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
 
     <!-- Half of a build's time. Who only wants to run it says -Danalysis=-parameters, as ./outrider does. -->
     <analysis>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-.*</analysis>
@@ -292,7 +293,7 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>3.27.6</version>
+      <version>3.27.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -523,7 +524,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
