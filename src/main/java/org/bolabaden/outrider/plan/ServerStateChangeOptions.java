@@ -47,12 +47,11 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
     }
 
     static ServerStateChangeOptions ready(ServerStateRuleInput server, ServerStateRule rule) {
-        Order order =
-                switch (rule) {
-                    case NEVER_PASSED -> Order.SERVE_UNVERIFIED;
-                    case PANIC -> Order.SERVE_AS_IF_UP;
-                    default -> server.status() == Status.DOWN ? Order.SERVE_AS_IF_UP : Order.APPLY;
-                };
+        Order order = switch (rule) {
+            case NEVER_PASSED -> Order.SERVE_UNVERIFIED;
+            case PANIC -> Order.SERVE_AS_IF_UP;
+            default -> server.status() == Status.DOWN ? Order.SERVE_AS_IF_UP : Order.APPLY;
+        };
 
         return new ServerStateChangeOptions(order, false, false, server.is(BackendVerdict::repeatsHaproxy));
     }

@@ -58,12 +58,11 @@ final class LostWrites {
 
     private long bound(Node at, Harm harm, Duration lasted) {
         Duration untilRedisStops = InstallersNode.of(at).maxReplicaLag().plus(LAG_IS_NOTICED);
-        Duration unreplicated =
-                switch (harm) {
-                    case REDIS_DIES -> at.name().equals(before.primary()) ? Duration.ZERO : untilRedisStops;
-                    case REPLICAS_LEAVE -> untilRedisStops;
-                    case REPLICAS_LAG -> lasted.plus(SENTINELS_HELLO);
-                };
+        Duration unreplicated = switch (harm) {
+            case REDIS_DIES -> at.name().equals(before.primary()) ? Duration.ZERO : untilRedisStops;
+            case REPLICAS_LEAVE -> untilRedisStops;
+            case REPLICAS_LAG -> lasted.plus(SENTINELS_HELLO);
+        };
         Duration stale = before.inSync()
                 ? Duration.ZERO
                 : InstallersNode.of(at).sentinelDownAfter().multipliedBy(STALEST_REPLICA);

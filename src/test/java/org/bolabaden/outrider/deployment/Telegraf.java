@@ -82,22 +82,21 @@ public final class Telegraf implements AutoCloseable {
 
     /** Values that a stage extracts become fields, and the stage {@code labels} makes tags of them. */
     private static String processor(String job, Step stage, List<Step> stages) {
-        String text =
-                switch (stage.kind()) {
-                    case "json" -> json(stage, only("timestamp", stages));
-                    // Telegraf's parser of JSON sets the time too.
-                    case "timestamp" -> "";
-                    case "regex" -> """
+        String text = switch (stage.kind()) {
+            case "json" -> json(stage, only("timestamp", stages));
+            // Telegraf's parser of JSON sets the time too.
+            case "timestamp" -> "";
+            case "regex" -> """
                     [[processors.regex]]
                     fields = [{key = "line", pattern = '%s'}]
                     """.formatted(stage.text("expression"));
-                    case "template" -> template(stage);
-                    case "labels" -> """
+            case "template" -> template(stage);
+            case "labels" -> """
                     [[processors.converter]]
                     fields = {tag = %s}
                     """.formatted(array(unrenamed(stage.map("values"))));
-                    default -> throw new AssertionError("no translation for " + stage);
-                };
+            default -> throw new AssertionError("no translation for " + stage);
+        };
         // Without an order, Telegraf runs all processors of one kind together.
         return text.isEmpty() ? "" : text + "namepass = ['%s']%norder = %d%n".formatted(job, stages.indexOf(stage) + 1);
     }

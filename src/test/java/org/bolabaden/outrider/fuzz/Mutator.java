@@ -43,25 +43,24 @@ final class Mutator {
     }
 
     private byte[] change(byte[] input) {
-        byte[] changed =
-                switch (random.nextInt(19)) {
-                    case 0, 1 -> flipped(input);
-                    case 2 -> replaced(input, new byte[0]);
-                    case 3 -> repeated(input);
-                    case 4 -> spliced(input);
-                    case 5, 6 -> replaced(input, text(Hostile.number(random)));
-                    case 7 -> numberChanged(input);
-                    case 8 -> inserted(input, text(rarely() ? Hostile.nesting(random) : "[".repeat(8)));
-                    case 9 -> inserted(input, NO_UTF8.get(random.nextInt(NO_UTF8.size())));
-                    case 10 -> rarely() ? inserted(input, text(Hostile.longLine(random))) : flipped(input);
-                    case 11, 12 -> inserted(input, text(Hostile.text(random)));
-                    case 13 -> replaced(input, text(Hostile.text(random)));
-                    case 14 -> inserted(input, text(corpus.word(random)));
-                    case 15 -> replaced(input, text(corpus.word(random)));
-                    case 16 -> lineDoubled(input);
-                    case 17 -> Arrays.copyOf(input, random.nextInt(input.length + 1));
-                    default -> inserted(input, noise());
-                };
+        byte[] changed = switch (random.nextInt(19)) {
+            case 0, 1 -> flipped(input);
+            case 2 -> replaced(input, new byte[0]);
+            case 3 -> repeated(input);
+            case 4 -> spliced(input);
+            case 5, 6 -> replaced(input, text(Hostile.number(random)));
+            case 7 -> numberChanged(input);
+            case 8 -> inserted(input, text(rarely() ? Hostile.nesting(random) : "[".repeat(8)));
+            case 9 -> inserted(input, NO_UTF8.get(random.nextInt(NO_UTF8.size())));
+            case 10 -> rarely() ? inserted(input, text(Hostile.longLine(random))) : flipped(input);
+            case 11, 12 -> inserted(input, text(Hostile.text(random)));
+            case 13 -> replaced(input, text(Hostile.text(random)));
+            case 14 -> inserted(input, text(corpus.word(random)));
+            case 15 -> replaced(input, text(corpus.word(random)));
+            case 16 -> lineDoubled(input);
+            case 17 -> Arrays.copyOf(input, random.nextInt(input.length + 1));
+            default -> inserted(input, noise());
+        };
         return changed.length <= LARGEST ? changed : Arrays.copyOf(changed, LARGEST);
     }
 

@@ -32,12 +32,11 @@ record PassthroughSetUps(Dice dice, Installation installation) {
             for (String host : ComparedFleet.namesOf(node)) {
                 String name = id + "-r" + (containers.size() + 1);
                 ObjectNode container = containers.putObject(id + "-c" + (containers.size() + 1));
-                List<Probe> its =
-                        switch ((node + turn) % 3) {
-                            case 0 -> certified(name, host, container);
-                            case 1 -> tcp(name, host, container);
-                            default -> ordinary(name, host, container);
-                        };
+                List<Probe> its = switch ((node + turn) % 3) {
+                    case 0 -> certified(name, host, container);
+                    case 1 -> tcp(name, host, container);
+                    default -> ordinary(name, host, container);
+                };
                 its.stream().filter(probe -> probe.visit().host().equals(host)).forEach(probes::add);
                 container.putArray("nodes").add(node);
             }

@@ -24,12 +24,11 @@ public final class ServerPlans {
             Optional<InetAddress> address,
             String reason,
             ServerStateChangeOptions options) {
-        ServerStateRule rule =
-                switch (admin) {
-                    case READY -> ServerStateRule.HEALTHY;
-                    case DRAIN -> ServerStateRule.DRAIN;
-                    case MAINT -> ServerStateRule.DOWN;
-                };
+        ServerStateRule rule = switch (admin) {
+            case READY -> ServerStateRule.HEALTHY;
+            case DRAIN -> ServerStateRule.DRAIN;
+            case MAINT -> ServerStateRule.DOWN;
+        };
         return new ServerPlan(backend, admin, weight, role, address, rule, reason, options, Optional.empty());
     }
 }

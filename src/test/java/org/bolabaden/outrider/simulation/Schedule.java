@@ -68,14 +68,13 @@ record Schedule(
         if (rule == 3) {
             return new Schedule(seed, 2, false, false, false, false, unlearning());
         }
-        List<Fault.Kind> kinds =
-                switch (rule) {
-                    case 1 -> List.of(Fault.Kind.SIDECAR_STOPPED, Fault.Kind.HAPROXY_RELOADED);
-                    case 2 -> List.of(Fault.Kind.REGISTRY_UNRENDERABLE, Fault.Kind.CRASH_WHILE_WRITING);
-                    case 4 -> List.of(Fault.Kind.NODE_ISOLATED, Fault.Kind.REGISTRY_EMPTY);
-                    case 6 -> List.of(Fault.Kind.ALL_NODES_DRAINED, Fault.Kind.EDGE_DEAD);
-                    default -> List.of(Fault.Kind.BACKEND_REFUSES);
-                };
+        List<Fault.Kind> kinds = switch (rule) {
+            case 1 -> List.of(Fault.Kind.SIDECAR_STOPPED, Fault.Kind.HAPROXY_RELOADED);
+            case 2 -> List.of(Fault.Kind.REGISTRY_UNRENDERABLE, Fault.Kind.CRASH_WHILE_WRITING);
+            case 4 -> List.of(Fault.Kind.NODE_ISOLATED, Fault.Kind.REGISTRY_EMPTY);
+            case 6 -> List.of(Fault.Kind.ALL_NODES_DRAINED, Fault.Kind.EDGE_DEAD);
+            default -> List.of(Fault.Kind.BACKEND_REFUSES);
+        };
         List<Fault> those = faults.stream()
                 .map(fault ->
                         new Fault(fault.at(), kinds.get(fault.a() % kinds.size()), fault.a(), fault.b(), fault.lasts()))

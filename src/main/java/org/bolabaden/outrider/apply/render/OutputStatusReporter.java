@@ -65,12 +65,11 @@ final class OutputStatusReporter {
      * operator reloaded the proxy or undid an edit.
      */
     private static Event recovery(Template template, OutputStatus.State fault) {
-        String how =
-                switch (fault) {
-                    case PENDING -> "the proxy has loaded this file now";
-                    case HELD -> "matches the template again, and is kept up to date";
-                    case REJECTED, FAILED, CHECKING, LIVE -> "the file is up to date, so nothing was written";
-                };
+        String how = switch (fault) {
+            case PENDING -> "the proxy has loaded this file now";
+            case HELD -> "matches the template again, and is kept up to date";
+            case REJECTED, FAILED, CHECKING, LIVE -> "the file is up to date, so nothing was written";
+        };
         return Event.info("output_recovered").reason(template.output() + ": " + how);
     }
 

@@ -59,11 +59,10 @@ record OutputWriter(
 
     private OutputState kept(FileOverwriteDecision.Due due) {
         Path output = due.text().output();
-        Optional<FileContent> foreign =
-                switch (due.origin()) {
-                    case NOBODY, US -> Optional.empty();
-                    case PREDECESSOR, EDITOR -> due.disk();
-                };
+        Optional<FileContent> foreign = switch (due.origin()) {
+            case NOBODY, US -> Optional.empty();
+            case PREDECESSOR, EDITOR -> due.disk();
+        };
         if (foreign.isEmpty()) {
             return due.state();
         }

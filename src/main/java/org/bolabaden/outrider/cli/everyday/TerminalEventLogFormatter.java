@@ -59,12 +59,11 @@ record TerminalEventLogFormatter(Terminal terminal, NodeSettings.Api api) {
     }
 
     private String page() {
-        String host =
-                switch (api.listen().host()) {
-                    case "0.0.0.0" -> "127.0.0.1";
-                    case "::" -> "::1";
-                    default -> api.listen().host();
-                };
+        String host = switch (api.listen().host()) {
+            case "0.0.0.0" -> "127.0.0.1";
+            case "::" -> "::1";
+            default -> api.listen().host();
+        };
         return (api.tls().isPresent() ? "https://" : "http://")
                 + new Endpoint(host, api.listen().port()) + "/";
     }

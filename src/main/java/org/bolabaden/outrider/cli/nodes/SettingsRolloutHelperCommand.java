@@ -153,12 +153,11 @@ abstract class SettingsRolloutHelperCommand extends BaseCommand {
             for (String step : Files.readAllLines(directory.resolve("plan"))) {
                 String[] words = step.split(" ", 2);
                 terminal.say("    " + step);
-                List<String> changes =
-                        switch (words[0]) {
-                            case "keep" -> merged.changesOf(words[1], next);
-                            case "conflict" -> next.changesOf(words[1], present);
-                            default -> merged.changesOf(words[1], present);
-                        };
+                List<String> changes = switch (words[0]) {
+                    case "keep" -> merged.changesOf(words[1], next);
+                    case "conflict" -> next.changesOf(words[1], present);
+                    default -> merged.changesOf(words[1], present);
+                };
                 changes.forEach(line -> terminal.say("        " + line));
             }
             List<String> errors = merged.errors(anyway);

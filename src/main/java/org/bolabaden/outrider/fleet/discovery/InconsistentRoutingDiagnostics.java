@@ -46,13 +46,12 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
     private Optional<Cause> ofRefusal(RejectedHostNameClaim refusal) {
         RouteClaim claim = refusal.claim();
         boolean own = claim.node().equals(self);
-        boolean shown =
-                switch (refusal.kind()) {
-                    case CONTESTED -> !discovered.input().nodes().isDead(claim.node());
-                    case NODE_NAME -> own;
-                    case NOT_LISTED -> own && !isPassedOver(claim);
-                    case WRITTEN, REPLACED, SECOND_COPY, GUARDED -> false;
-                };
+        boolean shown = switch (refusal.kind()) {
+            case CONTESTED -> !discovered.input().nodes().isDead(claim.node());
+            case NODE_NAME -> own;
+            case NOT_LISTED -> own && !isPassedOver(claim);
+            case WRITTEN, REPLACED, SECOND_COPY, GUARDED -> false;
+        };
         if (!shown) {
             return Optional.empty();
         }

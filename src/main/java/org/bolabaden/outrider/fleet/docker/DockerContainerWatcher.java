@@ -243,12 +243,11 @@ public final class DockerContainerWatcher implements Stage {
             publish();
             return;
         }
-        boolean outdated =
-                switch (action) {
-                    case "die" -> died(container, attributes.path("exitCode").asInt(), clock.instant());
-                    case "start" -> transitions.started(container);
-                    default -> false;
-                };
+        boolean outdated = switch (action) {
+            case "die" -> died(container, attributes.path("exitCode").asInt(), clock.instant());
+            case "start" -> transitions.started(container);
+            default -> false;
+        };
         // List the containers again only if the event is newer than the last listing, so that forty containers that
         // start at once cause only a few requests to Docker.
         if (outdated || volumeCame || time(event).isAfter(listedAt)) {

@@ -87,13 +87,12 @@ public record GoneReasonFinder(
 
     private static GoneNote ofContainer(RouteClaimKey key, Instant since, ContainerState state) {
         boolean label = key.kind() == RouteClaimKey.Kind.OWN_LABEL;
-        GoneReason reason =
-                switch (state.kind()) {
-                    case RUNS, UNREADY -> label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
-                    case CRASHED -> GoneReason.CRASHED;
-                    case SLEEPS -> GoneReason.SLEEPS;
-                    case STOPPED -> GoneReason.STOPPED;
-                };
+        GoneReason reason = switch (state.kind()) {
+            case RUNS, UNREADY -> label ? GoneReason.STOPPING : GoneReason.WITHOUT_ROUTER;
+            case CRASHED -> GoneReason.CRASHED;
+            case SLEEPS -> GoneReason.SLEEPS;
+            case STOPPED -> GoneReason.STOPPED;
+        };
         String rest = state.kind() == ContainerState.Kind.RUNS && !label
                 ? ", but Traefik has no router " + key.requester()
                 : "";

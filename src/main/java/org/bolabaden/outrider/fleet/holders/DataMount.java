@@ -36,12 +36,11 @@ public record DataMount(Kind kind, String source, String path, String service, O
     }
 
     String description() {
-        String what =
-                switch (kind) {
-                    case VOLUME -> "the volume " + source;
-                    case BIND -> "the host's " + source;
-                    case ANONYMOUS -> "an anonymous volume";
-                };
+        String what = switch (kind) {
+            case VOLUME -> "the volume " + source;
+            case BIND -> "the host's " + source;
+            case ANONYMOUS -> "an anonymous volume";
+        };
         return what + " at " + path + (service.isEmpty() ? "" : " of the service " + service);
     }
 }

@@ -32,22 +32,17 @@ final class RedisStoreFailures {
 
     /** Returns the failure's message with a remedy. */
     static String withRemedy(Throwable failure, PeerStateStoreSettings.Redis settings) {
-        String remedy =
-                switch (failure instanceof RedisErrorReplyException refused ? refused.code() : "") {
-                    case "MOVED", "CROSSSLOT" ->
-                        "Redis Cluster needs the same hash tag on all keys, so set prefix: \"{outrider}:\""
-                                + " on all nodes";
-                    case "WRONGPASS", "NOAUTH" -> "correct user and password_file in peers.redis";
-                    case "NOPERM" -> "give the Redis user access to the prefix's keys and channel";
-                    case "OOM" -> "raise its maxmemory";
-                    case "READONLY" -> "this is a replica, so name the primary in peers.redis";
-                    // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
-                    // hangs up.
-                    default ->
-                        settings.tls()
-                                ? TLS_REMEDY
-                                : "check that Redis is running, and whether it wants" + " tls: true";
-                };
+        String remedy = switch (failure instanceof RedisErrorReplyException refused ? refused.code() : "") {
+            case "MOVED", "CROSSSLOT" ->
+                "Redis Cluster needs the same hash tag on all keys, so set prefix: \"{outrider}:\"" + " on all nodes";
+            case "WRONGPASS", "NOAUTH" -> "correct user and password_file in peers.redis";
+            case "NOPERM" -> "give the Redis user access to the prefix's keys and channel";
+            case "OOM" -> "raise its maxmemory";
+            case "READONLY" -> "this is a replica, so name the primary in peers.redis";
+            // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
+            // hangs up.
+            default -> settings.tls() ? TLS_REMEDY : "check that Redis is running, and whether it wants" + " tls: true";
+        };
         return failure.getMessage() + "; " + remedy;
     }
 }

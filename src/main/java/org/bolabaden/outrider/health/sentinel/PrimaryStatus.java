@@ -135,14 +135,12 @@ public record PrimaryStatus(
     private static List<OfServer> servers(PrimaryState primaryState, List<RedisConnectionStatus> connections) {
         Set<Endpoint> asked = new HashSet<>();
         List<OfServer> all = new ArrayList<>();
-        Optional<LastRoleReplies> roles =
-                switch (primaryState) {
-                    case SentinelPrimaryState state ->
-                        Optional.of(state.reports().roles());
-                    case RolePrimaryState byRole -> Optional.of(byRole.roles());
-                    case FirstListedState byDefault -> Optional.of(byDefault.roles());
-                    case StaticPrimaryState byHand -> Optional.empty();
-                };
+        Optional<LastRoleReplies> roles = switch (primaryState) {
+            case SentinelPrimaryState state -> Optional.of(state.reports().roles());
+            case RolePrimaryState byRole -> Optional.of(byRole.roles());
+            case FirstListedState byDefault -> Optional.of(byDefault.roles());
+            case StaticPrimaryState byHand -> Optional.empty();
+        };
         connections.stream()
                 .filter(connection ->
                         connection.services().contains(primaryState.tracked().service()))
@@ -156,12 +154,11 @@ public record PrimaryStatus(
     }
 
     private static OfServer server(BackendId backend, RedisConnectionStatus connection, Optional<RedisRole> lastRole) {
-        String role =
-                switch (lastRole.orElse(null)) {
-                    case null -> "unknown";
-                    case RedisRole.Master master -> "master";
-                    case RedisRole.Replica replica -> "replica";
-                };
+        String role = switch (lastRole.orElse(null)) {
+            case null -> "unknown";
+            case RedisRole.Master master -> "master";
+            case RedisRole.Replica replica -> "replica";
+        };
         Optional<Endpoint> of = lastRole.flatMap(reported ->
                 reported instanceof RedisRole.Replica replica ? Optional.of(replica.of()) : Optional.empty());
         return new OfServer(backend, connection.up(), role, of, connection.reason());

@@ -35,13 +35,12 @@ public record ContainerProbeResult(Outcome outcome, String text) {
     }
 
     private static ContainerProbeResult of(ContainerProbes probes, FrontDoorProbe probe, FrontDoorResult result) {
-        Outcome outcome =
-                switch (result.kind()) {
-                    case ANSWERED -> result.status() == 404 && probes.found() ? Outcome.FAILS : Outcome.SERVES;
-                    case REFUSED -> Outcome.FAILS;
-                    case FAILED, UNCLEAR, SILENT, CLOSED -> probes.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
-                    case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
-                };
+        Outcome outcome = switch (result.kind()) {
+            case ANSWERED -> result.status() == 404 && probes.found() ? Outcome.FAILS : Outcome.SERVES;
+            case REFUSED -> Outcome.FAILS;
+            case FAILED, UNCLEAR, SILENT, CLOSED -> probes.worked() ? Outcome.FAILS : Outcome.UNKNOWN;
+            case NOT_SENT, UNREACHABLE -> Outcome.UNKNOWN;
+        };
         return new ContainerProbeResult(outcome, probe + " " + result.text());
     }
 }

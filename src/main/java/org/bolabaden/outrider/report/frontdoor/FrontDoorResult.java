@@ -62,15 +62,13 @@ record FrontDoorResult(Kind kind, int status, String text, List<FrontDoorProbe> 
         // Traefik's own 500 has neither header, whether a middleware or the connection to the server has failed.
         boolean bare =
                 header.apply("Server").isEmpty() && header.apply("Content-Type").isEmpty();
-        Kind kind =
-                switch (status) {
-                    case 502, 503, 504, HopHeaders.ABSENT -> Kind.FAILED;
-                    case 500 ->
-                        bare && (text.isEmpty() || text.equals("Internal Server Error")) ? Kind.FAILED : Kind.UNCLEAR;
-                    case 400 -> WANTS_TLS.matcher(text).find() ? Kind.FAILED : Kind.UNCLEAR;
-                    case 421 -> Kind.UNCLEAR;
-                    default -> status > 500 ? Kind.UNCLEAR : Kind.ANSWERED;
-                };
+        Kind kind = switch (status) {
+            case 502, 503, 504, HopHeaders.ABSENT -> Kind.FAILED;
+            case 500 -> bare && (text.isEmpty() || text.equals("Internal Server Error")) ? Kind.FAILED : Kind.UNCLEAR;
+            case 400 -> WANTS_TLS.matcher(text).find() ? Kind.FAILED : Kind.UNCLEAR;
+            case 421 -> Kind.UNCLEAR;
+            default -> status > 500 ? Kind.UNCLEAR : Kind.ANSWERED;
+        };
         boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new FrontDoorResult(
                 kind, status, PathObservation.answeredWith(status) + (wantsTls ? ", which mentions HTTPS" : ""));

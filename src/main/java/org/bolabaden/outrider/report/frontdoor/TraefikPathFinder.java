@@ -105,16 +105,13 @@ final class TraefikPathFinder {
                     .orElse(waiting);
         }
         if (!(outcome instanceof Outcome.Routed routed)) {
-            String why =
-                    switch (outcome) {
-                        case Outcome.Taken taken ->
-                            "Traefik sends the requests to the router "
-                                    + taken.by().shortName();
-                        case Outcome.Disabled disabled ->
-                            "Traefik has disabled the router: "
-                                    + disabled.router().errors();
-                        default -> "Traefik has no router for " + host;
-                    };
+            String why = switch (outcome) {
+                case Outcome.Taken taken ->
+                    "Traefik sends the requests to the router " + taken.by().shortName();
+                case Outcome.Disabled disabled ->
+                    "Traefik has disabled the router: " + disabled.router().errors();
+                default -> "Traefik has no router for " + host;
+            };
             return withoutRouter(probed.name(), host, why).with(Trait.UNSURE, !(outcome instanceof Outcome.Disabled));
         }
         boolean matches = probed.service()

@@ -32,14 +32,13 @@ public record DryRunChangeSummary(
 
     private static String change(WithheldAction action, List<Observation> alike) {
         String server = alike.getFirst().server();
-        String verb =
-                switch (action) {
-                    case MARK_DOWN -> "marked " + server + " down";
-                    case WEIGHTS -> "lowered the weight of " + server + lowest(alike);
-                    case EJECT -> "ejected " + server;
-                    case NOT_PRIMARY -> "kept clients from " + server;
-                    case DRAIN -> "drained " + server;
-                };
+        String verb = switch (action) {
+            case MARK_DOWN -> "marked " + server + " down";
+            case WEIGHTS -> "lowered the weight of " + server + lowest(alike);
+            case EJECT -> "ejected " + server;
+            case NOT_PRIMARY -> "kept clients from " + server;
+            case DRAIN -> "drained " + server;
+        };
         String seconds = String.format(
                 Locale.ROOT,
                 "%.1f s",

@@ -194,14 +194,13 @@ final class NotificationTextFormatter {
     private static String summary(NotificationLine line) {
         String what = line.event().replace('_', ' ');
         String lasted = line.lasted().map(NotificationTextFormatter::duration).orElse("");
-        String text =
-                switch (line.kind()) {
-                    case BAD, NEWS -> what;
-                    case STILL -> "still " + what;
-                    case OVER -> what + " is resolved after " + lasted;
-                    case FORGOTTEN -> what + " alert closed without recovery after " + lasted;
-                    case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
-                };
+        String text = switch (line.kind()) {
+            case BAD, NEWS -> what;
+            case STILL -> "still " + what;
+            case OVER -> what + " is resolved after " + lasted;
+            case FORGOTTEN -> what + " alert closed without recovery after " + lasted;
+            case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
+        };
         return line.times() > 1 ? text + " (" + line.times() + " times)" : text;
     }
 

@@ -327,13 +327,12 @@ final class NodeFaultDiagnoser {
 
     private Cause drained(Drain drain) {
         String target = drain.target().toString();
-        Cause.About about =
-                switch (drain.target()) {
-                    case DrainTarget.OfNode _ -> Cause.About.ofNode(target);
-                    case DrainTarget.OfService _ -> Cause.About.ofService(target);
-                    case DrainTarget.OfBackend of ->
-                        Cause.About.ofService(of.backend().service().value());
-                };
+        Cause.About about = switch (drain.target()) {
+            case DrainTarget.OfNode _ -> Cause.About.ofNode(target);
+            case DrainTarget.OfService _ -> Cause.About.ofService(target);
+            case DrainTarget.OfBackend of ->
+                Cause.About.ofService(of.backend().service().value());
+        };
         String name = about.node().map(phrases::node).orElse(target);
         List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);

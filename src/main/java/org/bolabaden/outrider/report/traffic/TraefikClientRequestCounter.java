@@ -72,17 +72,14 @@ final class TraefikClientRequestCounter {
             Map<ServiceName, RequestCounts> clients) {
         Map<Checked, RequestCounts> ofContainers = new HashMap<>();
         grown.forEach((series, counts) -> counted(series, routers.get()).ifPresent(found -> {
-            RequestCounts atOnce =
-                    switch (found.role()) {
-                        case BACKENDS -> counts;
-                        case HOP ->
-                            series.failed() && input.unserved().test(found.service()) ? counts : RequestCounts.NONE;
-                        case CONTAINER -> {
-                            ofContainers.merge(
-                                    new Checked(found.service(), series.failed()), counts, RequestCounts::plus);
-                            yield streams(counts, series.failed());
-                        }
-                    };
+            RequestCounts atOnce = switch (found.role()) {
+                case BACKENDS -> counts;
+                case HOP -> series.failed() && input.unserved().test(found.service()) ? counts : RequestCounts.NONE;
+                case CONTAINER -> {
+                    ofContainers.merge(new Checked(found.service(), series.failed()), counts, RequestCounts::plus);
+                    yield streams(counts, series.failed());
+                }
+            };
             clients.merge(found.service(), atOnce, RequestCounts::plus);
         }));
         ofContainers.keySet().forEach(this::hold);

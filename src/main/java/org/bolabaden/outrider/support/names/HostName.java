@@ -62,12 +62,11 @@ public final class HostName {
         int label = 0;
         for (int at = 0; at <= host.length(); at++) {
             char c = at == host.length() ? '.' : host.charAt(at);
-            boolean fits =
-                    switch (c) {
-                        case '.' -> label > 0 && label <= MAX_LABEL && host.charAt(at - 1) != '-';
-                        case '-' -> label > 0;
-                        default -> c == '_' || (c <= 'z' && Character.isLetterOrDigit(c));
-                    };
+            boolean fits = switch (c) {
+                case '.' -> label > 0 && label <= MAX_LABEL && host.charAt(at - 1) != '-';
+                case '-' -> label > 0;
+                default -> c == '_' || (c <= 'z' && Character.isLetterOrDigit(c));
+            };
             if (!fits) {
                 return false;
             }

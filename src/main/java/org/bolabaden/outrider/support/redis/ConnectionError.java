@@ -31,24 +31,22 @@ public final class ConnectionError {
     /** Returns one printable line that describes the failure. */
     public static String why(Throwable fault) {
         String text = String.valueOf(fault.getMessage());
-        String why =
-                switch (fault) {
-                    case TimeoutException late -> text;
-                    case UnknownHostException none -> "its host name does not resolve";
-                    case ConnectException none ->
-                        text.startsWith("Connection refused") ? "connection refused" : "cannot be reached: " + text;
-                    case RedisProtocolException nonsense ->
-                        "connection closed: " + text + "; expected a Redis or a Sentinel: see what listens there";
-                    case RedisErrorReplyException refusal
-                    when refusal.isOfLogin() ->
-                        REFUSED_LOGIN + " (" + refusal.code() + "): check that the password file has the right"
-                                + " password";
-                    case RedisErrorReplyException refusal -> REFUSED + text;
-                    case NoSuchFileException none -> ConfigExcerptRedactor.missing(Path.of(text)) + " does not exist";
-                    case AccessDeniedException none -> text + " may not be read";
-                    case SSLException broken -> "TLS: " + text;
-                    default -> text;
-                };
+        String why = switch (fault) {
+            case TimeoutException late -> text;
+            case UnknownHostException none -> "its host name does not resolve";
+            case ConnectException none ->
+                text.startsWith("Connection refused") ? "connection refused" : "cannot be reached: " + text;
+            case RedisProtocolException nonsense ->
+                "connection closed: " + text + "; expected a Redis or a Sentinel: see what listens there";
+            case RedisErrorReplyException refusal
+            when refusal.isOfLogin() ->
+                REFUSED_LOGIN + " (" + refusal.code() + "): check that the password file has the right" + " password";
+            case RedisErrorReplyException refusal -> REFUSED + text;
+            case NoSuchFileException none -> ConfigExcerptRedactor.missing(Path.of(text)) + " does not exist";
+            case AccessDeniedException none -> text + " may not be read";
+            case SSLException broken -> "TLS: " + text;
+            default -> text;
+        };
         return PrintableText.line(why, MAX_MESSAGE);
     }
 }

@@ -109,18 +109,16 @@ public final class SdNotifySender implements AutoCloseable {
 
     private void send(Duration limit, String... assignments) {
         @Nullable
-        String fault =
-                switch (runner.run(command(assignments), environment, limit)) {
-                    case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> null;
-                    case ProcessRunner.Result.Ended ended ->
-                        PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
-                    case ProcessRunner.Result.TimedOut late ->
-                        PROGRAM + " did not end within " + late.limit().toSeconds() + " s";
-                    case ProcessRunner.Result.NotStarted missing ->
-                        PROGRAM + " does not start: " + missing.reason()
-                                + "; install systemd, or use Type=exec without WatchdogSec";
-                    case ProcessRunner.Result.Stopped stopped -> null;
-                };
+        String fault = switch (runner.run(command(assignments), environment, limit)) {
+            case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> null;
+            case ProcessRunner.Result.Ended ended -> PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
+            case ProcessRunner.Result.TimedOut late ->
+                PROGRAM + " did not end within " + late.limit().toSeconds() + " s";
+            case ProcessRunner.Result.NotStarted missing ->
+                PROGRAM + " does not start: " + missing.reason()
+                        + "; install systemd, or use Type=exec without WatchdogSec";
+            case ProcessRunner.Result.Stopped stopped -> null;
+        };
         if (fault != null && !silent) {
             failed.accept(fault);
         }

@@ -116,12 +116,11 @@ public final class ReloadingTlsFiles {
             return false;
         }
         try {
-            String algorithm =
-                    switch (secret.getAlgorithm()) {
-                        case "RSA" -> "SHA256withRSA";
-                        case "EC" -> "SHA256withECDSA";
-                        default -> secret.getAlgorithm();
-                    };
+            String algorithm = switch (secret.getAlgorithm()) {
+                case "RSA" -> "SHA256withRSA";
+                case "EC" -> "SHA256withECDSA";
+                default -> secret.getAlgorithm();
+            };
             byte[] text = new byte[32];
             new SecureRandom().nextBytes(text);
             Signature signature = Signature.getInstance(algorithm);

@@ -80,16 +80,13 @@ class RefusedContainersIT {
     private static Container container(FleetNode node, String site, String name, String project, String... more) {
         String http = "traefik.http.routers." + site;
         String host = "(`" + site + ".example.org`)";
-        Stream<String> router =
-                switch (site) {
-                    case "notes" ->
-                        Stream.of(http + ".rule=Host" + host + " || Host(`notes." + node.name() + ".example.org`)");
-                    case "cards" -> Stream.of(http + ".rule=Host" + host, http + ".tls.options=visitors@file");
-                    case "store" ->
-                        Stream.of(
-                                "traefik.tcp.routers.store.rule=HostSNI" + host, "traefik.tcp.routers.store.tls=true");
-                    default -> Stream.of(http + ".rule=Host" + host);
-                };
+        Stream<String> router = switch (site) {
+            case "notes" -> Stream.of(http + ".rule=Host" + host + " || Host(`notes." + node.name() + ".example.org`)");
+            case "cards" -> Stream.of(http + ".rule=Host" + host, http + ".tls.options=visitors@file");
+            case "store" ->
+                Stream.of("traefik.tcp.routers.store.rule=HostSNI" + host, "traefik.tcp.routers.store.tls=true");
+            default -> Stream.of(http + ".rule=Host" + host);
+        };
         Stream<String> rest = Stream.of(
                 "traefik." + (site.equals("store") ? "tcp" : "http") + ".services." + site
                         + ".loadbalancer.server.port=9000",

@@ -51,19 +51,13 @@ public record Farm(
         int workers = (int) Math.ceil(rate * page / servers / random.nextDouble(0.1, 0.9));
         double seconds = Math.clamp(4_000 / rate, 50, 1_800);
         int some = 1 + random.nextInt(Math.max(1, servers * 2 / 3));
-        Fault fault =
-                switch (random.nextInt(5)) {
-                    case 0 -> Fault.NONE;
-                    case 1 -> new Fault(some, 1, between(random, 0.03, 1), seconds / 5, seconds);
-                    case 2 ->
-                        new Fault(
-                                servers,
-                                between(random, 1.2, 6),
-                                0,
-                                seconds / 5,
-                                seconds * random.nextDouble(0.25, 0.7));
-                    default -> new Fault(some, between(random, 1.2, 15), 0, seconds / 5, seconds);
-                };
+        Fault fault = switch (random.nextInt(5)) {
+            case 0 -> Fault.NONE;
+            case 1 -> new Fault(some, 1, between(random, 0.03, 1), seconds / 5, seconds);
+            case 2 ->
+                new Fault(servers, between(random, 1.2, 6), 0, seconds / 5, seconds * random.nextDouble(0.25, 0.7));
+            default -> new Fault(some, between(random, 1.2, 15), 0, seconds / 5, seconds);
+        };
         return new Farm(
                 servers,
                 workers,

@@ -47,14 +47,13 @@ final class SituationZones {
     }
 
     private void publish(Situation site) {
-        List<String> zone =
-                switch (site.place()) {
-                    case CHILD_ZONE_AT_THE_PROVIDER -> delegate(site, zone(provider, ZONE), provider, "provider");
-                    case CHILD_ZONE_ELSEWHERE -> delegate(site, zone(provider, ZONE), elsewhere, "elsewhere");
-                    case DOMAIN_AT_THE_PROVIDER -> delegate(site, zone(elsewhere, "."), provider, "provider");
-                    case DOMAIN_ELSEWHERE -> delegate(site, zone(elsewhere, "."), elsewhere, "elsewhere");
-                    default -> zone(provider, ZONE);
-                };
+        List<String> zone = switch (site.place()) {
+            case CHILD_ZONE_AT_THE_PROVIDER -> delegate(site, zone(provider, ZONE), provider, "provider");
+            case CHILD_ZONE_ELSEWHERE -> delegate(site, zone(provider, ZONE), elsewhere, "elsewhere");
+            case DOMAIN_AT_THE_PROVIDER -> delegate(site, zone(elsewhere, "."), provider, "provider");
+            case DOMAIN_ELSEWHERE -> delegate(site, zone(elsewhere, "."), elsewhere, "elsewhere");
+            default -> zone(provider, ZONE);
+        };
         if (site.place() == Situation.Place.UNDER_THE_WILDCARD) {
             return;
         }
@@ -102,13 +101,12 @@ final class SituationZones {
     }
 
     private void shadow(Situation site) {
-        List<String> records =
-                switch (site.view()) {
-                    case PUBLIC -> List.of();
-                    case LAN -> List.of("A " + LAN);
-                    case ROUTERS_PAGE -> List.of("A " + NameServers.ELSEWHERE);
-                    case NOTHING -> List.of("TXT nothing");
-                };
+        List<String> records = switch (site.view()) {
+            case PUBLIC -> List.of();
+            case LAN -> List.of("A " + LAN);
+            case ROUTERS_PAGE -> List.of("A " + NameServers.ELSEWHERE);
+            case NOTHING -> List.of("TXT nothing");
+        };
         if (!records.isEmpty()) {
             site.names().forEach(name -> add(zone(inner, site.domain()), name, records));
         }

@@ -105,13 +105,11 @@ class PendingHealthChangeTracesTest {
         List<HealthChangeTrace> done = new ArrayList<>();
         int judged = 0;
         for (int now = 0; now < steps.size(); now++) {
-            PendingHealthChangeTraces.Step step =
-                    switch (steps.get(now)) {
-                        case 0 ->
-                            new PendingHealthChangeTraces.Step(traces.judged(trace("a:" + judged++, now)), List.of());
-                        case 1 -> traces.planned(now, at(now), at(now));
-                        default -> traces.proven(now, at(now));
-                    };
+            PendingHealthChangeTraces.Step step = switch (steps.get(now)) {
+                case 0 -> new PendingHealthChangeTraces.Step(traces.judged(trace("a:" + judged++, now)), List.of());
+                case 1 -> traces.planned(now, at(now), at(now));
+                default -> traces.proven(now, at(now));
+            };
             traces = step.next();
             done.addAll(step.done());
         }

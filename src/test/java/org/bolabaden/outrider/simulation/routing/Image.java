@@ -72,19 +72,18 @@ enum Image {
 
     /** Returns the container as Docker lists it, with Outrider's own labels. */
     Container listed() {
-        Map<String, String> labels =
-                switch (label) {
-                    case OUTRIDER_HTTP -> Map.of("outrider.http", HOST);
-                    case OUTRIDER_TCP ->
-                        Map.of(
-                                "outrider.tcp",
-                                String.valueOf(PORT),
-                                "outrider.copies",
-                                this == SHOP_DATABASE ? "one-at-a-time" : "pool",
-                                "com.docker.compose.project",
-                                containerName());
-                    case HTTP_ROUTER, CLIENT_CERTIFICATE, TCP_ROUTER -> Map.of();
-                };
+        Map<String, String> labels = switch (label) {
+            case OUTRIDER_HTTP -> Map.of("outrider.http", HOST);
+            case OUTRIDER_TCP ->
+                Map.of(
+                        "outrider.tcp",
+                        String.valueOf(PORT),
+                        "outrider.copies",
+                        this == SHOP_DATABASE ? "one-at-a-time" : "pool",
+                        "com.docker.compose.project",
+                        containerName());
+            case HTTP_ROUTER, CLIENT_CERTIFICATE, TCP_ROUTER -> Map.of();
+        };
         return new Container(
                 label == Label.OUTRIDER_TCP ? "db" : containerName(),
                 containerName(),

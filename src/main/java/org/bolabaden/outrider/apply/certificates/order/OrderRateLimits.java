@@ -99,13 +99,12 @@ final class OrderRateLimits {
 
     private static EarliestOrderTime backoff(
             FailedOrder failure, Optional<CertificateMetadata> held, Occasion occasion) {
-        Instant at =
-                switch (occasion) {
-                    case DUE -> OrderRetryPolicy.unchanged(failure, held);
-                    case CHANGED ->
-                        TimeMinMax.min(OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
-                    case FORCED -> failure.at();
-                };
+        Instant at = switch (occasion) {
+            case DUE -> OrderRetryPolicy.unchanged(failure, held);
+            case CHANGED ->
+                TimeMinMax.min(OrderRetryPolicy.changed(failure), OrderRetryPolicy.unchanged(failure, held));
+            case FORCED -> failure.at();
+        };
         return new EarliestOrderTime(
                         at,
                         "the fleet is backing off after a failed request; 'outrider certificates --renew NAME'"

@@ -34,14 +34,12 @@ record PublicIpFinder(VertxHttpClient http) {
      * @throws InterruptedException when the thread is asked to stop
      */
     Map<RecordType, DesiredRecord> find(AddressSource source, Set<RecordType> types) throws InterruptedException {
-        Function<RecordType, DesiredRecord> of =
-                switch (source) {
-                    case AddressSource.Static written ->
-                        type -> known(
-                                first(written.addresses(), type), "dns.address has no address for record type " + type);
-                    case AddressSource.OfInterface one -> ofInterface(one);
-                    case AddressSource.Echo echo -> ofEcho(echo);
-                };
+        Function<RecordType, DesiredRecord> of = switch (source) {
+            case AddressSource.Static written ->
+                type -> known(first(written.addresses(), type), "dns.address has no address for record type " + type);
+            case AddressSource.OfInterface one -> ofInterface(one);
+            case AddressSource.Echo echo -> ofEcho(echo);
+        };
         Map<RecordType, DesiredRecord> found = new EnumMap<>(RecordType.class);
         types.forEach(type -> found.put(type, of.apply(type)));
         return found;

@@ -106,13 +106,12 @@ public record BackendSettings(
 
     /** Stops at an unknown keyword, because the next word may be its value. */
     private static Stream<Keyword> serverKeywords(Line line) {
-        long before =
-                switch (line.word(0)) {
-                    case "default-server" -> 1;
-                    case "server" -> 3;
-                    case "server-template" -> 4;
-                    default -> line.words().size();
-                };
+        long before = switch (line.word(0)) {
+            case "default-server" -> 1;
+            case "server" -> 3;
+            case "server-template" -> 4;
+            default -> line.words().size();
+        };
         List<Keyword> keywords = new ArrayList<>();
         for (Iterator<String> words = line.words().stream().skip(before).iterator(); words.hasNext(); ) {
             String word = words.next();

@@ -81,13 +81,12 @@ public record BackendServerLines(List<Line> servers, List<String> defaults, bool
         for (String line : lines) {
             depth += condition(line);
             List<String> words = ConfigLineTokenizer.of(line);
-            int options =
-                    switch (words.isEmpty() ? "" : words.getFirst()) {
-                        case "default-server" -> 1;
-                        case "server" -> 3;
-                        case "server-template" -> 4;
-                        default -> Integer.MAX_VALUE;
-                    };
+            int options = switch (words.isEmpty() ? "" : words.getFirst()) {
+                case "default-server" -> 1;
+                case "server" -> 3;
+                case "server-template" -> 4;
+                default -> Integer.MAX_VALUE;
+            };
             if (words.size() >= options) {
                 conditional |= depth > 0;
                 List<String> all = new ArrayList<>(defaults);

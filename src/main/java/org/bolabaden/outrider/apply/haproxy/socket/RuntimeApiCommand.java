@@ -110,15 +110,14 @@ public sealed interface RuntimeApiCommand {
     /** Interprets HAProxy's reply. An empty reply means success, except for the commands that answer with a text. */
     default RuntimeReply parseReply(String text) {
         String bare = text.strip();
-        boolean done =
-                switch (this) {
-                    case SetAddress _ ->
-                        bare.isEmpty() || SetAddress.CHANGED.matcher(bare).matches();
-                    case AddServer _ -> bare.equals("New server registered.");
-                    case DeleteServer _ -> bare.equals("Server deleted.");
-                    case CountSessions _ -> bare.startsWith("# ");
-                    default -> bare.isEmpty();
-                };
+        boolean done = switch (this) {
+            case SetAddress _ ->
+                bare.isEmpty() || SetAddress.CHANGED.matcher(bare).matches();
+            case AddServer _ -> bare.equals("New server registered.");
+            case DeleteServer _ -> bare.equals("Server deleted.");
+            case CountSessions _ -> bare.startsWith("# ");
+            default -> bare.isEmpty();
+        };
         return new RuntimeReply(done, bare);
     }
 

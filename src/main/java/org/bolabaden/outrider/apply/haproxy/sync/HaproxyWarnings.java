@@ -80,22 +80,19 @@ final class HaproxyWarnings {
                         .map(InetAddress::getHostAddress)
                         .orElse("unresolved") + ":"
                 + found.map(ServerState::port).orElse(0);
-        List<String> fromTo =
-                switch (command) {
-                    case RuntimeApiCommand.SetState set ->
-                        List.of(admin, set.admin().word());
-                    case RuntimeApiCommand.SetWeight set -> List.of(weight, "weight " + set.weight());
-                    case RuntimeApiCommand.SetFullWeight set ->
-                        List.of(weight, set.full() ? "weight 100%" : "weight 0%");
-                    case RuntimeApiCommand.SetAddress set ->
-                        List.of(address, set.address().getHostAddress() + ":" + set.port());
-                    case RuntimeApiCommand.EnableHealth _ -> List.of("check off", "check on");
-                    case RuntimeApiCommand.DisableHealth _ -> List.of("check on", "check off");
-                    case RuntimeApiCommand.EnableAgent _ -> List.of("agent-check off", "agent-check on");
+        List<String> fromTo = switch (command) {
+            case RuntimeApiCommand.SetState set -> List.of(admin, set.admin().word());
+            case RuntimeApiCommand.SetWeight set -> List.of(weight, "weight " + set.weight());
+            case RuntimeApiCommand.SetFullWeight set -> List.of(weight, set.full() ? "weight 100%" : "weight 0%");
+            case RuntimeApiCommand.SetAddress set ->
+                List.of(address, set.address().getHostAddress() + ":" + set.port());
+            case RuntimeApiCommand.EnableHealth _ -> List.of("check off", "check on");
+            case RuntimeApiCommand.DisableHealth _ -> List.of("check on", "check off");
+            case RuntimeApiCommand.EnableAgent _ -> List.of("agent-check off", "agent-check on");
 
-                    case RuntimeApiCommand.DeleteServer _ -> List.of("present", "absent");
-                    default -> List.of("absent", "present");
-                };
+            case RuntimeApiCommand.DeleteServer _ -> List.of("present", "absent");
+            default -> List.of("absent", "present");
+        };
         return event.change(found.isEmpty() ? "absent" : fromTo.getFirst(), fromTo.getLast());
     }
 }

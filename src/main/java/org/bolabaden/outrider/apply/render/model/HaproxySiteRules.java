@@ -56,12 +56,11 @@ final class HaproxySiteRules {
         if (!cookie.isEmpty()) {
             builder.rules.add("cookie " + cookie + " insert indirect nocache httponly");
         }
-        String options =
-                switch (service.protocol().proxyProtocol()) {
-                    case 1 -> " send-proxy";
-                    case 2 -> " send-proxy-v2";
-                    default -> "";
-                };
+        String options = switch (service.protocol().proxyProtocol()) {
+            case 1 -> " send-proxy";
+            case 2 -> " send-proxy-v2";
+            default -> "";
+        };
         return new SiteModel.ForHaproxy(
                 List.copyOf(builder.rules),
                 List.copyOf(builder.sections),

@@ -36,13 +36,12 @@ public final class ErrorText {
     /** Why an output could not be written, with what to do. */
     public static String notWritten(Path output, IOException fault) {
         String reason = reason(fault);
-        String remedy =
-                switch (fault) {
-                    case NoSuchFileException missing ->
-                        "make the directory " + output.toAbsolutePath().getParent();
-                    case AccessDeniedException denied -> "let Outrider's user write the file and its directory";
-                    default -> remedy(reason);
-                };
+        String remedy = switch (fault) {
+            case NoSuchFileException missing ->
+                "make the directory " + output.toAbsolutePath().getParent();
+            case AccessDeniedException denied -> "let Outrider's user write the file and its directory";
+            default -> remedy(reason);
+        };
         return output + NOT_WRITTEN + reason + (remedy.isEmpty() ? "" : "; " + remedy);
     }
 

@@ -123,14 +123,13 @@ sealed interface Acl {
         @Override
         public Acl given(SampleRequest request) {
             String host = request.host();
-            boolean holds =
-                    switch (match) {
-                        case "str" -> host.equals(value);
-                        case "end" -> host.endsWith(value);
-                        case "dom" -> ("." + host + ".").contains("." + value + ".");
-                        case "beg" -> host.startsWith(value);
-                        default -> host.contains(value);
-                    };
+            boolean holds = switch (match) {
+                case "str" -> host.equals(value);
+                case "end" -> host.endsWith(value);
+                case "dom" -> ("." + host + ".").contains("." + value + ".");
+                case "beg" -> host.startsWith(value);
+                default -> host.contains(value);
+            };
             return holds ? Truth.TRUE : host.contains("*") && mayHoldAtTheStar(host) ? Truth.UNKNOWN : Truth.FALSE;
         }
 

@@ -23,14 +23,13 @@ record RuleToServiceConverter(HaproxyFrontendPort listener, ImportedServiceDraft
 
     void convert(HaproxyRule rule) {
         boolean always = rule.condition().equals(Truth.TRUE);
-        boolean converted =
-                switch (rule.action()) {
-                    case REFUSE -> allow(rule.condition());
-                    case LOGIN -> login(rule.condition());
-                    case HEADER -> always && header(rule.line().action());
-                    case STRIP -> always && strip(rule.line());
-                    case ALLOW, TO_HTTPS, ANSWER, USE_BACKEND, UNKNOWN -> false;
-                };
+        boolean converted = switch (rule.action()) {
+            case REFUSE -> allow(rule.condition());
+            case LOGIN -> login(rule.condition());
+            case HEADER -> always && header(rule.line().action());
+            case STRIP -> always && strip(rule.line());
+            case ALLOW, TO_HTTPS, ANSWER, USE_BACKEND, UNKNOWN -> false;
+        };
         if (!converted) {
             draft.close(rule.line().toString());
         }

@@ -44,12 +44,11 @@ public enum ConfigFileKind {
     }
 
     private long known(Set<String> keys) {
-        FixedKeyMappingSchema<?> schema =
-                switch (this) {
-                    case SERVICES -> RegistrySchema.ROOT;
-                    case WATCHER -> NodeSettingsSchema.SCHEMA;
-                    case DISTRIBUTION -> DistributionSchema.SCHEMA;
-                };
+        FixedKeyMappingSchema<?> schema = switch (this) {
+            case SERVICES -> RegistrySchema.ROOT;
+            case WATCHER -> NodeSettingsSchema.SCHEMA;
+            case DISTRIBUTION -> DistributionSchema.SCHEMA;
+        };
         return schema.keys().stream().map(Key::name).filter(keys::contains).count();
     }
 

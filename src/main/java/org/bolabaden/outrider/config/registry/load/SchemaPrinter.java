@@ -22,13 +22,12 @@ public final class SchemaPrinter {
      * @param name the file's name without its extension
      */
     public static Optional<String> of(String name) {
-        Optional<FixedKeyMappingSchema<?>> schema =
-                switch (name) {
-                    case "services" -> Optional.of(RegistrySchema.ROOT);
-                    case "watcher" -> Optional.of(NodeSettingsSchema.SCHEMA);
-                    case "distribution" -> Optional.of(DistributionSchema.SCHEMA);
-                    default -> Optional.empty();
-                };
+        Optional<FixedKeyMappingSchema<?>> schema = switch (name) {
+            case "services" -> Optional.of(RegistrySchema.ROOT);
+            case "watcher" -> Optional.of(NodeSettingsSchema.SCHEMA);
+            case "distribution" -> Optional.of(DistributionSchema.SCHEMA);
+            default -> Optional.empty();
+        };
         return schema.map(described -> complete(name, described).toPrettyString() + "\n");
     }
 

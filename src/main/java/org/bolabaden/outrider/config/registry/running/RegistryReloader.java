@@ -290,12 +290,11 @@ public final class RegistryReloader implements FailedWriteRetrier {
     }
 
     private void count(RegistryReloadDecision.Stay stay) {
-        AtomicLong counter =
-                switch (stay) {
-                    case RegistryReloadDecision.RolledBack back -> loaded;
-                    case RegistryReloadDecision.Hold hold -> held;
-                    case RegistryReloadDecision.Reject reject -> rejected;
-                };
+        AtomicLong counter = switch (stay) {
+            case RegistryReloadDecision.RolledBack back -> loaded;
+            case RegistryReloadDecision.Hold hold -> held;
+            case RegistryReloadDecision.Reject reject -> rejected;
+        };
         counter.incrementAndGet();
     }
 

@@ -44,11 +44,10 @@ public record DnsSettings(
      * in it.
      */
     public List<String> domains() {
-        Optional<String> zone =
-                switch (provider) {
-                    case Cloudflare cloudflare -> cloudflare.zone();
-                    case Rfc2136 server -> Optional.of(server.zone());
-                };
+        Optional<String> zone = switch (provider) {
+            case Cloudflare cloudflare -> cloudflare.zone();
+            case Rfc2136 server -> Optional.of(server.zone());
+        };
         return zone.map(List::of)
                 .orElseGet(() -> names.stream()
                         .map(name -> name.replaceFirst("^\\*\\.", ""))

@@ -57,19 +57,18 @@ public record YamlDecodeCursor(String path, ErrorCollector errors, YamlFileDecod
             variable(scalar, expected);
             return;
         }
-        String found =
-                switch (value) {
-                    case YamlNode.Scalar s when s.type() == YamlNode.Scalar.Type.NOTHING -> "has no value";
-                    // A value of the wrong kind may be a misplaced secret, so it is quoted only if it looks like an
-                    // amount.
-                    case YamlNode.Scalar s ->
-                        ConfigExcerptRedactor.isAmount(s.text())
-                                ? s.quoted() + " is " + s.type().noun()
-                                : s.length();
-                    case YamlNode.Sequence s -> "is a list";
-                    case YamlNode.Mapping m -> "is a mapping";
-                    case YamlNode.Refused r -> "";
-                };
+        String found = switch (value) {
+            case YamlNode.Scalar s when s.type() == YamlNode.Scalar.Type.NOTHING -> "has no value";
+            // A value of the wrong kind may be a misplaced secret, so it is quoted only if it looks like an
+            // amount.
+            case YamlNode.Scalar s ->
+                ConfigExcerptRedactor.isAmount(s.text())
+                        ? s.quoted() + " is " + s.type().noun()
+                        : s.length();
+            case YamlNode.Sequence s -> "is a list";
+            case YamlNode.Mapping m -> "is a mapping";
+            case YamlNode.Refused r -> "";
+        };
         if (!found.isEmpty()) {
             String remedy =
                     value instanceof YamlNode.Scalar scalar ? ErrorHints.joined(scalar.text(), file.keys()) : "";

@@ -110,12 +110,11 @@ public final class ContainerRequestedHosts {
     }
 
     private Stream<RequestedName> rows(RouteClaim claim) {
-        RequestedName.Source source =
-                switch (claim.source()) {
-                    case TRAEFIK, CLIENT_CERTIFICATE -> RequestedName.Source.HTTP_ROUTER;
-                    case TCP_ROUTER -> RequestedName.Source.TCP_ROUTER;
-                    case OUTRIDER -> RequestedName.Source.OWN_LABEL;
-                };
+        RequestedName.Source source = switch (claim.source()) {
+            case TRAEFIK, CLIENT_CERTIFICATE -> RequestedName.Source.HTTP_ROUTER;
+            case TCP_ROUTER -> RequestedName.Source.TCP_ROUTER;
+            case OUTRIDER -> RequestedName.Source.OWN_LABEL;
+        };
         String requester = claim.requester().name();
         Optional<String> refusal = refusal(claim);
         return ports(claim)

@@ -40,12 +40,11 @@ public record GoneNameRetention(GoneServices gone, FleetRouteClaims claims) {
 
     private Stream<RequestedName> rows(GoneService one) {
         RouteClaimKey key = one.name();
-        RequestedName.Source source =
-                switch (key.kind()) {
-                    case ROUTE -> RequestedName.Source.HTTP_ROUTER;
-                    case PASSED -> RequestedName.Source.TCP_ROUTER;
-                    case OWN_LABEL -> RequestedName.Source.OWN_LABEL;
-                };
+        RequestedName.Source source = switch (key.kind()) {
+            case ROUTE -> RequestedName.Source.HTTP_ROUTER;
+            case PASSED -> RequestedName.Source.TCP_ROUTER;
+            case OWN_LABEL -> RequestedName.Source.OWN_LABEL;
+        };
         String requester = key.kind() == RouteClaimKey.Kind.OWN_LABEL ? key.host() : key.requester();
         return ports(one)
                 .map(port -> new RequestedName(

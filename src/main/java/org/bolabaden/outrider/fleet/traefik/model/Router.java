@@ -30,12 +30,11 @@ public record Router(
     }
 
     private static Rule readRule(TraefikConfigTree definition, Rule.Syntax usual) {
-        Rule.Syntax syntax =
-                switch (definition.at("ruleSyntax").text()) {
-                    case "v2" -> Rule.Syntax.V2;
-                    case "v3" -> Rule.Syntax.V3;
-                    default -> usual;
-                };
+        Rule.Syntax syntax = switch (definition.at("ruleSyntax").text()) {
+            case "v2" -> Rule.Syntax.V2;
+            case "v3" -> Rule.Syntax.V3;
+            default -> usual;
+        };
         return Rule.read(definition.at("rule").text(), syntax);
     }
 

@@ -88,22 +88,19 @@ final class CombinedCheck extends CheckStepWithDeadline {
     ProbeResult ended(ScheduledCheck scheduled, ProbeResult result) {
         parts.put(scheduled, Optional.of(result));
         boolean last = open().isEmpty();
-        boolean decided =
-                switch (rule) {
-                    case EACH_ADDRESS -> last;
-                    case ALL -> last || !result.passed();
-                    case ANY -> last || result.passed();
-                };
+        boolean decided = switch (rule) {
+            case EACH_ADDRESS -> last;
+            case ALL -> last || !result.passed();
+            case ANY -> last || result.passed();
+        };
         return decided ? whole() : null;
     }
 
     private ProbeResult whole() {
-        ProbeResult decisive =
-                switch (rule) {
-                    case EACH_ADDRESS, ANY ->
-                        first(true).orElseGet(() -> first(false).orElseThrow());
-                    case ALL -> first(false).orElseGet(this::slowest);
-                };
+        ProbeResult decisive = switch (rule) {
+            case EACH_ADDRESS, ANY -> first(true).orElseGet(() -> first(false).orElseThrow());
+            case ALL -> first(false).orElseGet(this::slowest);
+        };
         if (rule == Rule.EACH_ADDRESS) {
             decisive.address().ifPresent(at -> scheduled.resolved(at.getAddress()));
         }

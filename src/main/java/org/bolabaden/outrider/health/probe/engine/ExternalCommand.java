@@ -86,13 +86,12 @@ record ExternalCommand(List<String> words, Map<String, String> fixedEnvironment,
      * @param words the command, whose passwords the output may repeat
      */
     static String firstLine(List<String> words, Result result) {
-        String output =
-                switch (result) {
-                    case Result.Ended ended -> ended.output();
-                    case Result.TimedOut late -> late.output();
-                    case Result.NotStarted not -> "";
-                    case Result.Stopped stopped -> "";
-                };
+        String output = switch (result) {
+            case Result.Ended ended -> ended.output();
+            case Result.TimedOut late -> late.output();
+            case Result.NotStarted not -> "";
+            case Result.Stopped stopped -> "";
+        };
         String first = output.lines().findFirst().orElse("");
         if (first.isBlank()) {
             return "";

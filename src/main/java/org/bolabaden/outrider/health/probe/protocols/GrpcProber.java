@@ -176,17 +176,16 @@ public final class GrpcProber implements Http2Prober.ResponseHandler {
     }
 
     private static boolean skip(ByteBuffer message, long tag) {
-        long length =
-                switch ((int) (tag & 7)) {
-                    case 0 -> {
-                        number(message);
-                        yield 0;
-                    }
-                    case 1 -> 8;
-                    case 2 -> number(message);
-                    case 5 -> 4;
-                    default -> -1;
-                };
+        long length = switch ((int) (tag & 7)) {
+            case 0 -> {
+                number(message);
+                yield 0;
+            }
+            case 1 -> 8;
+            case 2 -> number(message);
+            case 5 -> 4;
+            default -> -1;
+        };
         if (length < 0 || length > message.remaining()) {
             return false;
         }

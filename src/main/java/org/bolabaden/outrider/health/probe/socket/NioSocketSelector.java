@@ -95,13 +95,12 @@ final class NioSocketSelector implements CheckSocketSelector {
 
         @Override
         public void await(Readiness readiness, Runnable then) throws IOException {
-            int operations =
-                    switch (readiness) {
-                        case NOTHING -> 0;
-                        case CONNECTED -> SelectionKey.OP_CONNECT;
-                        case READABLE -> SelectionKey.OP_READ;
-                        case WRITABLE -> SelectionKey.OP_WRITE;
-                    };
+            int operations = switch (readiness) {
+                case NOTHING -> 0;
+                case CONNECTED -> SelectionKey.OP_CONNECT;
+                case READABLE -> SelectionKey.OP_READ;
+                case WRITABLE -> SelectionKey.OP_WRITE;
+            };
             channel.register(selector, operations, then);
         }
 

@@ -48,12 +48,11 @@ class ServerDiffTest {
             Set.of());
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
-        int bits =
-                switch (admin) {
-                    case READY -> 0;
-                    case MAINT -> 1;
-                    case DRAIN -> 8;
-                };
+        int bits = switch (admin) {
+            case READY -> 0;
+            case MAINT -> 1;
+            case DRAIN -> 8;
+        };
         actual.put(
                 ref,
                 new ServerState(

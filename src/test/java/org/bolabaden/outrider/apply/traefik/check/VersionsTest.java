@@ -48,12 +48,11 @@ class VersionsTest {
         3.7.9  | 3.8.0  | middleware | tap: {request: {service: a@docker}}
         """)
     void aKeyIsRefusedForTheReleaseBeforeItAndTakenSince(String before, String since, String where, String keys) {
-        String text =
-                switch (where) {
-                    case "balancer" -> BALANCER.formatted(keys);
-                    case "service" -> SERVICE.formatted(keys);
-                    default -> MIDDLEWARE.formatted(keys);
-                };
+        String text = switch (where) {
+            case "balancer" -> BALANCER.formatted(keys);
+            case "service" -> SERVICE.formatted(keys);
+            default -> MIDDLEWARE.formatted(keys);
+        };
 
         assertThat(errors(before, text)).hasSize(1);
         assertThat(errors(since, text)).isEmpty();

@@ -198,15 +198,14 @@ final class RegistryWriter {
 
     private Optional<String> name(boolean http) {
         String base = oneOf(http ? HTTP_NAMES : TCP_NAMES);
-        String name =
-                switch (random.nextInt(6)) {
-                    case 0 -> base + random.nextInt(100);
-                    case 1 -> "s" + random.nextInt(1_000) + "." + base;
-                    case 2 -> http ? "www." + base : base + "_" + random.nextInt(9);
-                    case 3 -> "l".repeat(1 + random.nextInt(60)) + "." + base;
-                    case 4 -> base.toUpperCase(Locale.ROOT);
-                    default -> base;
-                };
+        String name = switch (random.nextInt(6)) {
+            case 0 -> base + random.nextInt(100);
+            case 1 -> "s" + random.nextInt(1_000) + "." + base;
+            case 2 -> http ? "www." + base : base + "_" + random.nextInt(9);
+            case 3 -> "l".repeat(1 + random.nextInt(60)) + "." + base;
+            case 4 -> base.toUpperCase(Locale.ROOT);
+            default -> base;
+        };
         return taken.add(name.toLowerCase(Locale.ROOT)) ? Optional.of(name) : Optional.empty();
     }
 

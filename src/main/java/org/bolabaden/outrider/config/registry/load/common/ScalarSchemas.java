@@ -211,12 +211,11 @@ public final class ScalarSchemas {
         if (!size.matches()) {
             return Optional.empty();
         }
-        long unit =
-                switch (size.group(2)) {
-                    case "kB" -> 1_000L;
-                    case "MB" -> 1_000_000L;
-                    default -> 1_000_000_000L;
-                };
+        long unit = switch (size.group(2)) {
+            case "kB" -> 1_000L;
+            case "MB" -> 1_000_000L;
+            default -> 1_000_000_000L;
+        };
         return Optional.of(Long.parseLong(size.group(1)) * unit);
     }
 }

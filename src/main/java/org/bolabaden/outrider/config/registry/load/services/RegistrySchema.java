@@ -109,11 +109,10 @@ public final class RegistrySchema {
 
     /** What the checks of a section's services inherit. */
     static DeclaredHealthCheck inherited(DecodedValuesByKey defaults, RegistrySection section) {
-        Key<DeclaredHealthCheck> own =
-                switch (section) {
-                    case HTTP -> OF_HTTP;
-                    case TCP -> OF_TCP;
-                };
+        Key<DeclaredHealthCheck> own = switch (section) {
+            case HTTP -> OF_HTTP;
+            case TCP -> OF_TCP;
+        };
         return defaults.get(CHECK)
                 .orElse(DeclaredHealthCheck.NOTHING)
                 .under(defaults.get(own).orElse(DeclaredHealthCheck.NOTHING));

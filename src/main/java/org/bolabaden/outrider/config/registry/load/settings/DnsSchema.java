@@ -265,12 +265,11 @@ final class DnsSchema {
     /** Reports keys that belong to the other DNS provider, which would otherwise be ignored silently. */
     private static void refuseOfOthers(DecodedMapping mapping) {
         String provider = mapping.get(PROVIDER).orElse("");
-        List<Key<?>> others =
-                switch (provider) {
-                    case CLOUDFLARE -> List.of(SERVER, KEY_FILE);
-                    case RFC2136 -> List.of(PROXIED, API_URL, TOKEN_FILE);
-                    default -> List.of();
-                };
+        List<Key<?>> others = switch (provider) {
+            case CLOUDFLARE -> List.of(SERVER, KEY_FILE);
+            case RFC2136 -> List.of(PROXIED, API_URL, TOKEN_FILE);
+            default -> List.of();
+        };
         others.stream()
                 .filter(mapping::has)
                 .forEach(key -> mapping.error(
