@@ -40,10 +40,10 @@ class _Cpu:
     traefik: float
 
     @staticmethod
-    def of(node: ScaleNode) -> "_Cpu":
+    def of(node: ScaleNode) -> _Cpu:
         return _Cpu(cpu_seconds(node.outrider.pid), cpu_seconds(node.started["traefik"].pid))
 
-    def figures_since(self, before: "_Cpu", subject: str, divisor: float) -> dict[str, float]:
+    def figures_since(self, before: _Cpu, subject: str, divisor: float) -> dict[str, float]:
         ours, traefiks = self.outrider - before.outrider, self.traefik - before.traefik
         return {f"CPU {subject}, ms": 1000 * ours / divisor, f"CPU {subject}, times Traefik's": ours / traefiks}
 

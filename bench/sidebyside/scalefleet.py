@@ -69,7 +69,7 @@ def _has_volume(number: int) -> bool:
     return number % ROUND not in STATELESS_KINDS or number % (3 * ROUND) == 0
 
 
-def last_plain_sites(nodes: list["ScaleNode"], containers: int) -> list[tuple[str, "ScaleNode"]]:
+def last_plain_sites(nodes: list[ScaleNode], containers: int) -> list[tuple[str, ScaleNode]]:
     """Returns three open sites from the last whole round, each with its node."""
     numbers = [(containers // ROUND - 1) * ROUND + kind for kind in PLAIN_KINDS]
     return [(f"app{number}", nodes[number % len(nodes)]) for number in numbers]
@@ -84,7 +84,7 @@ def pool_on_the_other_nodes() -> str:
 class Client:
     """Asks one node for one site, and keeps its connection."""
 
-    def __init__(self, name: str, owner: "ScaleNode", connect: Callable[[str], socket.socket]) -> None:
+    def __init__(self, name: str, owner: ScaleNode, connect: Callable[[str], socket.socket]) -> None:
         self.site, self._owner, self._connect = name, owner, connect
         self._connection = http.client.HTTPConnection(f"{name}.{DOMAIN}")
 
@@ -95,7 +95,7 @@ class Client:
             self._connection.request("GET", "/")
             response = self._connection.getresponse()
             return response.read().decode() == self._owner.answer_of(self.site) and response.status == http.HTTPStatus.OK
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             self.close()
             return False
 
@@ -140,7 +140,7 @@ class ScaleNode(UsualNode):
         """Returns what that container of this node answers; empty before it has started."""
         return self._answers.get(name, "")
 
-    def client(self, name: str, owner: "ScaleNode") -> "contextlib.closing[Client]":
+    def client(self, name: str, owner: ScaleNode) -> contextlib.closing[Client]:
         """Returns a client that asks this node for a site of the owner's."""
         return contextlib.closing(Client(name, owner, self._connect))
 
@@ -149,7 +149,7 @@ class ScaleNode(UsualNode):
             plain = socket.create_connection((self.address, 443), timeout=4)
         return self._tls.wrap_socket(plain, server_hostname=host)
 
-    def _start(self, log: str, command: list[str], env: dict[str, str] | None = None) -> "subprocess.Popen[bytes]":
+    def _start(self, log: str, command: list[str], env: dict[str, str] | None = None) -> subprocess.Popen[bytes]:
         """Starts the program with this node's own boot id."""
         script = 'mount -n --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"'
         return super()._start(log, ["unshare", "--mount", "sh", "-c", script, self._boot_id, *command], env)

@@ -20,7 +20,7 @@ class Threads:
     wake_ups: Counter[tuple[str, str]]
 
     @staticmethod
-    def of(pid: int) -> "Threads":
+    def of(pid: int) -> Threads:
         found = Threads(Counter(), Counter())
         for task in glob.glob(f"/proc/{pid}/task/*"):
             with contextlib.suppress(OSError), open(f"{task}/comm") as name, open(f"{task}/schedstat") as times, open(f"{task}/status") as status:
@@ -29,7 +29,7 @@ class Threads:
                 found.wake_ups[thread] = next(int(line.split()[1]) for line in status if line.startswith("voluntary_ctxt_switches:"))
         return found
 
-    def since(self, before: "Threads", seconds: float) -> "Rates":
+    def since(self, before: Threads, seconds: float) -> Rates:
         return Rates(_by_name(self.nanos - before.nanos, 100 / 1e9 / seconds), _by_name(self.wake_ups - before.wake_ups, 1 / seconds))
 
 
