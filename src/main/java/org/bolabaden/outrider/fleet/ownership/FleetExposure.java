@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * public node withholds the copies of private nodes. A private node withholds none, since a router or a tunnel in front
  * of it is its owner's choice. Every node withholds the names that public DNS cannot have.
  *
- * @param byNode what each node has reported; a host that reports nothing is no private node, so that an upgrade closes no site of a
+ * @param byNode what each node has reported; a peer that answers without saying it is no private node, so that an upgrade closes no site of a
  *     node before that node can say that it is public
  * @param nodeAddresses the addresses of all nodes, which count as private clients
  */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -62,6 +64,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private final PeerStoreSync store;
     private final PeerReportsFile file;
     private final Map<NodeName, NodeReport> remembered;
+    private final Map<NodeName, Optional<NodeExposure>> savedExposures;
     private final Object changing = new Object();
     private volatile Peers peers = Peers.NONE;
     private final ObservableValue<LatestPeerReports> latestReports = new ObservableValue<>(Peers.NONE.latestReports());
@@ -132,6 +135,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         this.stateWriter = new FailureReportingStateWriter(
                 events, "after a restart, the drains of unreachable peers would not be known");
         this.remembered = read();
+        this.savedExposures = SavedPeer.exposures(stateDirectory, remembered);
         this.membership = new FleetMembershipManager(
                 first,
                 stateDirectory,
@@ -219,7 +223,10 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     /** Returns what the routing needs of the peers. */
     public LatestPeerReports latestReports() {
-        return latestReports.get().within(membership.isRemoved(), membership.closedAddresses());
+        LatestPeerReports latest = latestReports.get();
+        Map<NodeName, Optional<NodeExposure>> exposures = new HashMap<>(savedExposures);
+        exposures.putAll(latest.exposures());
+        return latest.withExposures(exposures).within(membership.isRemoved(), membership.closedAddresses());
     }
 
     @Override

@@ -21,10 +21,16 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 
 /** The step of {@link FleetRoutingCalculator} that finds which nodes and sites are public. Pure. */
 record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<NodeName, NodeExposure> before) {
-    /** A peer that is out of reach keeps its last report. */
+    /** A peer that is out of reach keeps its last report, and one that has never answered is judged by its address. */
     FleetExposure of(NodeAddresses addresses, FleetRouteClaims claims) {
         Map<NodeName, NodeExposure> all = new TreeMap<>(before);
         input.peers().exposures().forEach((peer, reported) -> all.compute(peer, (_, _) -> reported.orElse(null)));
+        addresses.peers().forEach((peer, its) -> {
+            if (!input.peers().exposures().containsKey(peer)) {
+                all.putIfAbsent(
+                        peer, new NodeExposure(its.stream().anyMatch(NodeExposure::isPublicIpv4), false, List.of()));
+            }
+        });
         all.keySet().retainAll(nodes.peers());
         NodeSettings settings = input.configured().settings();
         all.put(

@@ -87,6 +87,13 @@ class PrivateSitesTest {
         assertThat(decision.closed()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", DISCOVERY})
+    void aPeerThatHasNeverAnsweredIsPrivate(String watcher) throws Exception {
+        assertThat(allowed(node(TestRoutes.HERE, watcher + PUBLIC, SHOP).decides(NOW)))
+                .isEqualTo(AddressRange.PRIVATE);
+    }
+
     @Test
     void aPeerOfTheLastReleaseKeepsItsSitesPublic() throws Exception {
         assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP)

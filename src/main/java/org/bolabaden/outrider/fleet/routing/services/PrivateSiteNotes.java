@@ -49,7 +49,7 @@ public record PrivateSiteNotes(
                 : Optional.of(new ClosedByDefault(
                         node.value(),
                         "Public nodes give " + String.join(", ", sites) + " on " + node + " only to private clients",
-                        node + " has no public address",
+                        node + " has no public address, and has not said that it is public",
                         "To publish them all, add 'public: true' to watcher.yaml on " + node
                                 + ". To publish one, give its"
                                 + " container the label 'outrider.public: true', or its entry in services.yaml 'public: true'."
