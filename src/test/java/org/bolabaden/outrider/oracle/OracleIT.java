@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.oracle.exposure.ExposureOracle;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +32,6 @@ class OracleIT {
         assertThat(oracle.tally().sharedByHeaders()).as("%s", oracle.tally()).isGreaterThan(10);
     }
 
-    // Fails as long as a listed site's open copy serves its own node: see "Access control" in docs/limits.md.
-    @Tag("long")
     @Test
     void privateNodesDifferingCopiesAndListedSitesOpenNothingAndRefuseNobodyWithoutAReason(@TempDir Path directory)
             throws IOException {

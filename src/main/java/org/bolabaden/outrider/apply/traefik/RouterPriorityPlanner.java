@@ -67,7 +67,8 @@ record RouterPriorityPlanner(
                     false,
                     "has authentication or an IP allowlist in services.yaml that "
                             + open.get().shown() + " lacks, so Outrider's router comes before it");
-            int priority = open.get().priority() + 1;
+            // The place between is for the router that closes a less protected copy.
+            int priority = open.get().priority() + 2;
             return new Rank(
                     priority,
                     first(present().filter(router -> router.priority() > priority))

@@ -12,7 +12,6 @@ import org.bolabaden.outrider.fleet.discovery.services.StricterEntryPoint;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
-import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -39,8 +38,8 @@ final class LessProtectedCopies {
                 .ownership()
                 .refused()
                 .stream()
-                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
-                        && refusal.claim().node().equals(self))
+                .filter(refusal ->
+                        refusal.isLessProtected() && refusal.claim().node().equals(self))
                 .map(refusal -> new Finding(
                         refusal.claim().host() + " would get no client on " + self + ", since " + refusal.reason()
                                 + ".",

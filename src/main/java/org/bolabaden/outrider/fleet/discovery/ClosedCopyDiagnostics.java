@@ -47,13 +47,14 @@ record ClosedCopyDiagnostics(ConfigWithDiscoveredServices discovered) {
 
     private Stream<RejectedHostNameClaim> closed() {
         return discovered.shared().refused().stream()
-                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
+                .filter(refusal -> refusal.isLessProtected()
                         && !discovered.input().nodes().isDead(refusal.claim().node()));
     }
 
     private Cause cause(RejectedHostNameClaim refusal, Instant now) {
         RouteClaim claim = refusal.claim();
-        boolean down = route(claim).isEmpty()
+        boolean down = refusal.kind() == RejectedHostNameClaim.Kind.GUARDED
+                && route(claim).isEmpty()
                 && !claim.isPassthrough()
                 && refusal.holder().filter(RouteClaim::isPassthrough).isEmpty();
         return new Cause(

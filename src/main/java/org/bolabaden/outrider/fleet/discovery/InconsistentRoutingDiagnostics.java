@@ -50,7 +50,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
             case CONTESTED -> !discovered.input().nodes().isDead(claim.node());
             case NODE_NAME -> own;
             case NOT_LISTED -> own && !isPassedOver(claim);
-            case WRITTEN, REPLACED, SECOND_COPY, GUARDED -> false;
+            case WRITTEN, WRITTEN_AND_GUARDED, REPLACED, SECOND_COPY, GUARDED -> false;
         };
         if (!shown) {
             return Optional.empty();

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim.Kind;
 
@@ -51,9 +52,19 @@ public record HostNameOwnershipRules(Registry registry, AbsentNodes nodes) {
 
     /** Whether services.yaml leaves the host to containers' labels. */
     public boolean isLeftToLabels(String host) {
+        return registry.discovery().takes(host) && written(host).isEmpty();
+    }
+
+    /** Whether services.yaml gives the host backends, and does not say that the site is open. */
+    boolean isWrittenAndMayBeProtected(String host) {
         return registry.discovery().takes(host)
-                && registry.services().values().stream()
-                        .noneMatch(service -> service.section() == RegistrySection.HTTP && service.isCalled(host));
+                && written(host).filter(service -> !service.isDeclaredOpen()).isPresent();
+    }
+
+    private Optional<Service> written(String host) {
+        return registry.services().values().stream()
+                .filter(service -> service.section() == RegistrySection.HTTP && service.isCalled(host))
+                .findFirst();
     }
 
     /**

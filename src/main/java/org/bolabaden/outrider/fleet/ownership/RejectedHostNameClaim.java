@@ -25,13 +25,23 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
         CONTESTED,
         /** Another copy, or a pattern in services.yaml, has access control that this one lacks, so its own node closes it too. */
         GUARDED,
+        /** As {@link #GUARDED}, at a host of services.yaml. No route leads its clients to the stricter copy. */
+        WRITTEN_AND_GUARDED,
         /** The labels say {@code single}, and another node's container is the holder. */
         SECOND_COPY
     }
 
     /** Returns true if the claim's own node must keep its clients from the container too. */
     public boolean closesOwnNode() {
-        return kind == Kind.SECOND_COPY || kind == Kind.GUARDED;
+        return kind == Kind.SECOND_COPY || isLessProtected();
+    }
+
+    public boolean isLessProtected() {
+        return kind == Kind.GUARDED || kind == Kind.WRITTEN_AND_GUARDED;
+    }
+
+    RejectedHostNameClaim atWrittenHost() {
+        return new RejectedHostNameClaim(claim, Kind.WRITTEN_AND_GUARDED, holder, reason);
     }
 
     public static RejectedHostNameClaim of(RouteClaim claim, Kind kind, String reason) {
@@ -48,12 +58,11 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
         String state = strict.runs()
                 ? nodes.isDead(strict.node()) ? ", although that node is dead" : ""
                 : ", which counts until ten minutes after its removal";
-        String has =
-                switch (strict.source()) {
-                    case CLIENT_CERTIFICATE -> strict.node() + " (mTLS)";
-                    case TCP_ROUTER -> strict.node() + " (a TCP router with an IP allowlist or mTLS)";
-                    case TRAEFIK, OUTRIDER -> strict.description();
-                };
+        String has = switch (strict.source()) {
+            case CLIENT_CERTIFICATE -> strict.node() + " (mTLS)";
+            case TCP_ROUTER -> strict.node() + " (a TCP router with an IP allowlist or mTLS)";
+            case TRAEFIK, OUTRIDER -> strict.description();
+        };
         return new RejectedHostNameClaim(
                 claim,
                 Kind.GUARDED,
@@ -77,7 +86,10 @@ public record RejectedHostNameClaim(RouteClaim claim, Kind kind, Optional<RouteC
 
     /** Returns the remedy for a closed copy that is meant to let in more clients than the other. */
     public String howToKeepOpen() {
-        return "To serve the copy on " + claim.node() + " as it is, write into services.yaml: " + owner(claim);
+        return "To serve the copy on " + claim.node() + " as it is, "
+                + (kind == Kind.WRITTEN_AND_GUARDED
+                        ? "give " + claim.host() + " in services.yaml 'middlewares: []'"
+                        : "write into services.yaml: " + owner(claim));
     }
 
     static RejectedHostNameClaim replaced(RouteClaim dead, RouteClaim heir) {

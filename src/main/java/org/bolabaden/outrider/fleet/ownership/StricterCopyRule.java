@@ -51,6 +51,8 @@ public record StricterCopyRule(
                             && claim.requester().equals(refusal.claim().requester()))
                     .forEach(claim -> closed.putIfAbsent(claim, RejectedHostNameClaim.ofClosedRouter(claim, refusal)));
         }
+        closed.replaceAll((claim, refusal) ->
+                rules.isWrittenAndMayBeProtected(claim.host().text()) ? refusal.atWrittenHost() : refusal);
         return closed;
     }
 
@@ -75,7 +77,19 @@ public record StricterCopyRule(
                 .map(pattern -> RejectedHostNameClaim.belowProtectedPattern(claim, pattern));
     }
 
+    /** Of several stricter copies it names one that is not closed itself, since that one gets the clients. */
     private Optional<RejectedHostNameClaim> refusal(RouteClaim claim, List<RouteClaim> ofHost) {
+        List<RejectedHostNameClaim> all = refusals(claim, ofHost).toList();
+        return all.stream()
+                .filter(refusal -> refusal.holder()
+                        .filter(holder -> holder.runs()
+                                && refusals(holder, ofHost).findAny().isEmpty())
+                        .isPresent())
+                .findFirst()
+                .or(() -> all.stream().findFirst());
+    }
+
+    private Stream<RejectedHostNameClaim> refusals(RouteClaim claim, List<RouteClaim> ofHost) {
         return ofHost.stream()
                 .filter(other -> other.isProtected() && !other.node().equals(claim.node()))
                 .sorted(Comparator.comparing((RouteClaim other) -> !other.runs())
@@ -83,8 +97,7 @@ public record StricterCopyRule(
                 .flatMap(strict -> copyOf(claim, strict, ofHost)
                         .filter(copy -> holds(strict, CopyComparison.haveOneName(claim, copy), claim, ofHost))
                         .map(copy -> RejectedHostNameClaim.lessProtected(claim, strict, copy, rules.nodes()))
-                        .stream())
-                .findFirst();
+                        .stream());
     }
 
     /**
@@ -113,7 +126,11 @@ public record StricterCopyRule(
      * only if the stricter container was removed.
      */
     private boolean holds(RouteClaim strict, boolean sameRouter, RouteClaim claim, List<RouteClaim> ofHost) {
-        if (rules.whyNot(strict.host().text(), strict.node()).isPresent()) {
+        String host = strict.host().text();
+        boolean written = claim.source() == Source.TRAEFIK
+                && strict.source() == Source.TRAEFIK
+                && rules.isWrittenAndMayBeProtected(host);
+        if (!written && rules.whyNot(host, strict.node()).isPresent()) {
             return false;
         }
         boolean exists = strict.runs() || waits.test(strict);

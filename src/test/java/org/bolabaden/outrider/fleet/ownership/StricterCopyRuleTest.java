@@ -23,12 +23,15 @@ class StricterCopyRuleTest {
     private boolean dockerHasIt;
 
     private Set<RouteClaim> closed(RouteClaim... claims) {
+        return refusals(claims).keySet();
+    }
+
+    private Map<RouteClaim, RejectedHostNameClaim> refusals(RouteClaim... claims) {
         return new StricterCopyRule(
                         new HostNameOwnershipRules(files, nodes),
                         _ -> dockerHasIt,
                         claim -> Optional.of(claim.application().replace("-admin", "")))
-                .closedAmong(List.of(claims))
-                .keySet();
+                .closedAmong(List.of(claims));
     }
 
     private static RouteClaim.AccessControl allowing(String... ranges) {
@@ -59,6 +62,17 @@ class StricterCopyRuleTest {
         RouteClaim page = of(CEDAR, "maintenance", 1).priority(90).build();
 
         assertThat(closed(of(ALDER, "shop", 2).login().build(), hooks, page)).isEmpty();
+    }
+
+    @Test
+    void theClientsGoToTheStricterCopyThatIsNotClosedItself() {
+        RouteClaim open = of(BIRCH, "shop", 1).build();
+        RouteClaim wide =
+                of(ALDER, "shop", 2).accessControl(allowing("10.0.0.0/8")).build();
+        RouteClaim narrow =
+                of(CEDAR, "shop", 3).accessControl(allowing("10.8.0.0/24")).build();
+
+        assertThat(refusals(open, wide, narrow).get(open).holder()).contains(narrow);
     }
 
     @Test

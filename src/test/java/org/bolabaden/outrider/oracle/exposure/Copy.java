@@ -36,6 +36,11 @@ record Copy(int node, List<Middleware> middlewares, List<Middleware> atAdmin, Se
         return traits.contains(trait);
     }
 
+    /** Of two applications with one host name, the older one gets all clients. */
+    boolean isOneApplicationWith(Copy other) {
+        return equals(other) || !(is(Trait.RENAMED) || other.is(Trait.RENAMED));
+    }
+
     boolean hasRouterFor(String path) {
         return path.equals(ADMIN) && !atAdmin.isEmpty();
     }

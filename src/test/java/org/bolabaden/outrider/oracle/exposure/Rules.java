@@ -57,10 +57,26 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                 && entryAdmits(visit)
                 && site.copies().stream().allMatch(copy -> admits(copy, visit))
                 && !cannotBeRanked(strictest, path)
+                && !isClosedByItsEntry(visit)
                 && strictest.stream()
                         .allMatch(chosen -> strictest.stream()
-                                .filter(copy -> copy.covers(chosen, path))
+                                .filter(copy -> copy.covers(chosen, path) && copy.isOneApplicationWith(chosen))
                                 .anyMatch(copy -> forbids(visit, copy).isEmpty() && leadsTo(copy, visit)));
+    }
+
+    /** Whether the documented rules for a listed site refuse the visit, although no copy's access control does. */
+    private static boolean isClosedByItsEntry(Visit visit) {
+        Site site = visit.site();
+        Optional<Copy> own = site.copyOn(visit.node()).filter(copy -> !copy.is(Copy.Trait.UNLABELLED));
+        boolean privateName = !site.domain().equals(Site.PUBLIC_DOMAIN)
+                && !visit.client().isPrivate()
+                && site.copies().size() > 1;
+        boolean lacksAPathsLogin =
+                own.filter(copy -> site.isOpenOne(copy, Copy.ADMIN)).isPresent();
+        boolean aliasSkipsALogin = own.isEmpty()
+                && site.entry() == Site.Entry.ALIAS
+                && site.paths().contains(Copy.ADMIN);
+        return site.isListed() && (privateName || lacksAPathsLogin || aliasSkipsALogin);
     }
 
     /** Of two auth servers nobody can tell which is stricter, so both copies may be closed. */

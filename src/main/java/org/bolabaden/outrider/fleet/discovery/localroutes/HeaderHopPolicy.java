@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeAddresses;
@@ -209,13 +210,22 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                             Level.ADDRESS,
                             name + " is not the same for all requests of the route, so another node cannot apply it",
                             true)
-                    .allowing(ranges.stream().flatMap(List::stream).toList());
+                    .allowing(byChain.stream()
+                            .flatMap(chain -> admittedByAll(chain).stream())
+                            .distinct()
+                            .toList());
         }
         return nodes.areAllIn(ranges.getFirst())
                 ? HeaderHopRequirements.NONE.allowing(ranges.getFirst())
                 : HeaderHopRequirements.of(
                                 Level.ADDRESS, name + " would see a node's address, and does not allow all nodes", true)
                         .allowing(ranges.getFirst());
+    }
+
+    private static List<String> admittedByAll(List<Middleware> lists) {
+        return lists.stream()
+                .map(list -> list.settings().at("sourceRange").texts())
+                .reduce(List.of(), AddressRange::narrowed);
     }
 
     private List<Middleware> lists(RouterChain chain) {

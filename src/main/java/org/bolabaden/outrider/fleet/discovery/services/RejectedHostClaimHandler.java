@@ -42,7 +42,7 @@ public record RejectedHostClaimHandler(
                 .filter(refusal -> switch (refusal.kind()) {
                     case REPLACED, NODE_NAME, SECOND_COPY -> true;
                     case NOT_LISTED, GUARDED -> !wouldBeOpened(refusal.claim());
-                    case WRITTEN, CONTESTED -> false;
+                    case WRITTEN, WRITTEN_AND_GUARDED, CONTESTED -> false;
                 })
                 .map(RejectedHostNameClaim::claim)
                 .forEach(claim -> hosts.computeIfPresent(
@@ -72,7 +72,7 @@ public record RejectedHostClaimHandler(
      */
     Stream<HopConfig.Closed> ownLocalNames(Map<String, RouteContainer> containers) {
         return ownRefusals()
-                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
+                .filter(RejectedHostNameClaim::isLessProtected)
                 .flatMap(refusal ->
                         Stream.ofNullable(containers.get(refusal.claim().id())))
                 .flatMap(container -> container.localNames().stream())

@@ -56,7 +56,7 @@ public record HttpLabelHostOwners(
         return switch (refusal.kind()) {
             case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
             case GUARDED -> loser == RouteClaim.Source.OUTRIDER;
-            case WRITTEN, NOT_LISTED, NODE_NAME, REPLACED, SECOND_COPY -> false;
+            case WRITTEN, WRITTEN_AND_GUARDED, NOT_LISTED, NODE_NAME, REPLACED, SECOND_COPY -> false;
         };
     }
 

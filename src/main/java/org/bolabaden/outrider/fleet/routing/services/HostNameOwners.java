@@ -77,6 +77,7 @@ public record HostNameOwners(
                 .flatMap(claim -> Stream.ofNullable(lessProtected.get(claim)))
                 .collect(Collectors.toCollection(ArrayList::new));
         List<RouteClaim> withData = refused.stream()
+                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
                 .map(RejectedHostNameClaim::claim)
                 .filter(claim -> claim.runs() && !nodes.isDead(claim.node()))
                 .filter(claim -> claim.copyPolicy().isSingle()

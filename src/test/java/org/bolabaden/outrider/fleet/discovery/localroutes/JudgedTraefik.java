@@ -36,6 +36,7 @@ public final class JudgedTraefik {
             - {name: bouncer@docker, forwardAuth: {address: "http://bans"}}
             - {name: sso@docker, forwardAuth: {address: "http://login"}}
             - {name: gate@docker, forwardAuth: {address: "http://login"}}
+            - {name: wide@docker, ipAllowList: {sourceRange: [10.0.0.0/8]}}
             - {name: deep@docker, ipAllowList: {sourceRange: [10.8.0.0/24], ipStrategy: {depth: 1}}}
             - {name: lax@docker, plugin: {bouncer: {mode: none}}}
             """;

@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.H
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node1;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node2;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.state;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik;
+import org.bolabaden.outrider.fleet.discovery.routes.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
@@ -72,6 +74,7 @@ class AccessControlOfCopiesTest {
             basic          | nodes
             nodes          | sso
             basic          | sso
+            wide, nodes    | wide
             """)
     void onlyTheStricterCopyServesWhicheverIsOlder(String stricter, String other) {
         assertThat(serving(behind(stricter), behind(other))).containsExactly(TestRoutes.HERE);
@@ -95,6 +98,29 @@ class AccessControlOfCopiesTest {
         JudgedTraefik office = JudgedTraefik.usual().secure("app", HOST + " && ClientIP(`10.0.0.0/8`)", "service: app");
 
         assertThat(serving(behind("zip"), office)).containsExactly(TestRoutes.OTHER);
+    }
+
+    @Test
+    void theOpenCopyOfAListedSiteIsClosedUnlessItsEntrySaysThatItIsOpen(@TempDir Path directory)
+            throws ConfigurationException {
+        String entry = "discovery: {}\nhttp: {shop.example.org: {backends: ['node2:80']%s}}";
+        Report own = node1(label("shop", WHOLE, 30));
+        Report other = node2(TestRoutes.needing(
+                label("shop", WHOLE, 30), HeaderHopRequirements.NONE.allowing(List.of("10.0.0.0/8"))));
+
+        assertThat(state(directory, entry.formatted(""), own, other)
+                        .running()
+                        .registry()
+                        .hopConfig()
+                        .closed())
+                .extracting(HopConfig.Closed::rule, HopConfig.Closed::priority)
+                .containsExactly(tuple(WHOLE, 31));
+        assertThat(state(directory, entry.formatted(", middlewares: []"), own, other)
+                        .running()
+                        .registry()
+                        .hopConfig()
+                        .closed())
+                .isEmpty();
     }
 
     @Test
