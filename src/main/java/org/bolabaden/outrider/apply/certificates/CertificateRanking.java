@@ -35,7 +35,7 @@ public final class CertificateRanking {
         return Comparator.comparing((CertificateMetadata certificate) -> validity(certificate, now))
                 .thenComparing(CertificateMetadata::notBefore)
                 .thenComparing(CertificateMetadata::fingerprint)
-                .thenComparing(CertificateMetadata::issuers);
+                .thenComparingInt(CertificateMetadata::issuers);
     }
 
     /** Returns the best certificate for each set of names. */

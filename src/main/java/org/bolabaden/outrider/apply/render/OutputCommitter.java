@@ -92,7 +92,7 @@ record OutputCommitter(
                     postpone(run);
                 }
             }
-            return written;
+            return List.copyOf(written);
         } finally {
             left.forEach(ParallelValidateCommandRunner::discard);
         }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.render;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ record OutputValidator(Map<ProxyKind, OutputCheck> checks) {
         if (!rest.isEmpty()) {
             good.forEach(candidate -> problems.put(candidate.template(), rest));
         }
-        return problems;
+        return Collections.unmodifiableMap(problems);
     }
 
     private static List<String> run(OutputCheck check, List<CandidateOutput> changed, List<CandidateOutput> present) {

@@ -37,7 +37,7 @@ final class SecretFileLintCheck {
             if (SecretFile.isExposed(file)) {
                 warnings.addFirst(file + " can be read by everybody on this machine; expected chmod o-r");
             }
-            return warnings;
+            return List.copyOf(warnings);
         } catch (NoSuchFileException elsewhere) {
             // A missing file gets no warning, because lint also runs on machines that do not have the secrets.
             return List.of();

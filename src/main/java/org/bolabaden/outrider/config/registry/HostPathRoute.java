@@ -16,7 +16,7 @@ public record HostPathRoute(Service service, HostPattern host, String path) {
     /** Decides which service gets a request that several match: the most specific host first, then the longest path. */
     public static final Comparator<HostPathRoute> CLOSEST_FIRST = Comparator.comparing(
                     HostPathRoute::host, HostPattern.CLOSEST_FIRST)
-            .thenComparing(route -> -route.path.length());
+            .thenComparingInt(route -> -route.path.length());
 
     /**
      * Returns each pair of host and path that a service serves. A host that is redirected gets one pair, for all its

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,6 @@ final class CopySettingScope {
             (services.isEmpty() ? List.of(OutriderLabels.defaultRouter(container)) : services)
                     .forEach(name -> keys.add(CopySettingKeys.ofService(name)));
         }
-        return keys;
+        return Collections.unmodifiableSet(keys);
     }
 }

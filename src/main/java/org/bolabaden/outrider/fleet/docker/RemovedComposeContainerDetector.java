@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class RemovedComposeContainerDetector {
         vanished.subList(0, Math.max(0, vanished.size() - MAX_REMEMBERED)).clear();
         Map<String, String> byRequest = new HashMap<>();
         vanished.forEach(one -> OutriderLabels.requests(one).forEach(request -> byRequest.put(request, one.place())));
-        return byRequest;
+        return Collections.unmodifiableMap(byRequest);
     }
 
     /** An update that breaks off may leave the other containers created, and not started. */

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
  */
 public record SecondContainer(ListedContainer second, ListedContainer first) {
     /** Compose keeps a replica's number when it recreates the container. */
-    private static final Comparator<ListedContainer> FIRST_COME = Comparator.comparing(SecondContainer::number)
+    private static final Comparator<ListedContainer> FIRST_COME = Comparator.comparingInt(SecondContainer::number)
             .thenComparingLong(ListedContainer::created)
             .thenComparing(ListedContainer::name);
 

@@ -37,7 +37,7 @@ final class HostNameConflictResolver {
         List<List<RouteClaim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
-        groups.forEach(copies -> copies.sort(Comparator.comparing(claim -> turns.indexOf(claim.node()))));
+        groups.forEach(copies -> copies.sort(Comparator.comparingInt(claim -> turns.indexOf(claim.node()))));
         return new HostNameOwnership(groups, refused);
     }
 
@@ -171,7 +171,7 @@ final class HostNameConflictResolver {
     private List<NodeName> turns(List<List<RouteClaim>> groups) {
         return groups.stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparing((RouteClaim claim) -> listed.indexOf(nodes.present(claim.node())))
+                .sorted(Comparator.comparingInt((RouteClaim claim) -> listed.indexOf(nodes.present(claim.node())))
                         .thenComparing(RouteClaim.OLDEST_FIRST))
                 .map(RouteClaim::node)
                 .distinct()

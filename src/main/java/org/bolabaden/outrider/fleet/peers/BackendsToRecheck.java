@@ -36,7 +36,7 @@ public record BackendsToRecheck(Set<BackendId> down, Set<BackendId> up) {
         for (Peer peer : after.all()) {
             Map<BackendId, BackendVerdict.Status> was = notUp(before.of(peer.node()));
             Map<BackendId, BackendVerdict.Status> is = notUp(Optional.of(peer));
-            if (was == is || !peer.up()) {
+            if (was.equals(is) || !peer.up()) {
                 continue;
             }
             is.forEach((backend, status) -> {

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.health.outliers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class ProxyRequestCounterDeltas<K> {
         });
         counters = kept;
         lastReading = reading.map(Map::copyOf);
-        return grown;
+        return Collections.unmodifiableMap(grown);
     }
 
     private static final class Counter {

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.cause.Condition;
  */
 final class OverviewEvaluator {
     private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
-            .thenComparing(cause -> -cause.down().size())
+            .thenComparingInt(cause -> -cause.down().size())
             .thenComparing(cause -> cause.about().service().isPresent());
     // What a node finds while its programs stop and start for a reboot.
     private static final Set<CauseKind> OF_A_REBOOT =

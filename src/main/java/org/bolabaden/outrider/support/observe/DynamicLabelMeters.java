@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -76,11 +75,12 @@ public final class DynamicLabelMeters {
     public synchronized void refresh() {
         for (Family family : families) {
             Map<Tags, ? extends Number> now = family.values().get();
-            for (Tags known : Set.copyOf(family.series().keySet())) {
+            Map.copyOf(family.series()).forEach((known, series) -> {
                 if (!now.containsKey(known)) {
-                    registry.remove(family.series().remove(known).meter());
+                    family.series().remove(known);
+                    registry.remove(series.meter());
                 }
-            }
+            });
             now.forEach((tags, value) -> family.series()
                     .computeIfAbsent(tags, first -> register(family, tags, value))
                     .value()

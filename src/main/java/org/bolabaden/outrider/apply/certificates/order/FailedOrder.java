@@ -28,7 +28,7 @@ record FailedOrder(
         Optional<FailedChallenge> challenge,
         Instant forgivenAt) {
     static final Comparator<FailedOrder> BY_TIME = Comparator.comparing(FailedOrder::at)
-            .thenComparing(FailedOrder::count)
+            .thenComparingInt(FailedOrder::count)
             .thenComparing(FailedOrder::node)
             .thenComparing(failure -> failure.challenge().isPresent());
 

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.certificates.order;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -133,7 +134,7 @@ final class OrderRunner {
         Set<CertificateNames> names =
                 new HashSet<>(coordinator.planner().report().able());
         names.removeAll(coordinator.planner().underWay());
-        return names;
+        return Collections.unmodifiableSet(names);
     }
 
     /** Gives up the self-tests and the orders, which hold only for one account and one announcement. */

@@ -105,7 +105,7 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
                                 ? address(zone, host)
                                 : host);
             }
-            return all;
+            return List.copyOf(all);
         } catch (IOException | ZoneException unknown) {
             return List.of();
         }

@@ -75,6 +75,6 @@ final class HaproxyCommandLineReader {
                 i++;
             }
         }
-        return files;
+        return List.copyOf(files);
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sessions;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class DrainingSessionsCounter {
         Map<BackendId, BackendSessionCounter.Busy> asked = busy.get();
         Map<DrainId, RemainingSessions> left = new HashMap<>();
         drains.all().forEach(drain -> left.put(drain.id(), of(drain.target(), registry, asked)));
-        return left;
+        return Collections.unmodifiableMap(left);
     }
 
     private static RemainingSessions of(

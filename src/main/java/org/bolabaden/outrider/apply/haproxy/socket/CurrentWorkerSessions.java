@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +59,7 @@ public record CurrentWorkerSessions(RuntimeSocket socket) {
         Map<ServerRef, Integer> all =
                 new HashMap<>(count(socket.ask(ProxyStats.ALL_SERVERS).getFirst()));
         all.keySet().removeIf(server -> !missing.contains(server.backend()));
-        return all;
+        return Collections.unmodifiableMap(all);
     }
 
     /** The open sessions of each server; none where HAProxy has no such backend. */

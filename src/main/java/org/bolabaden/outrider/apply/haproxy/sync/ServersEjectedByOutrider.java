@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -142,7 +143,7 @@ final class ServersEjectedByOutrider {
                 }
             }
         }
-        return ended;
+        return Collections.unmodifiableSet(ended);
     }
 
     /**

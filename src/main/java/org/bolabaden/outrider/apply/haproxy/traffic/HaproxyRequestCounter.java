@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ public final class HaproxyRequestCounter {
                 .backends()
                 .forEach((service, backend) ->
                         read.of(service).ifPresent(totals -> services.put(service, of(backend, totals, grown))));
-        return services;
+        return Collections.unmodifiableMap(services);
     }
 
     private static OfService of(String backend, TrafficTotals totals, Map<String, RequestCounts> grown) {

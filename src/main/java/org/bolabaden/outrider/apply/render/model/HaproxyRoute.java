@@ -19,7 +19,7 @@ public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
         return services.stream()
                 .flatMap(service -> service.site().claims().stream().map(claim -> new HaproxyRoute(service, claim)))
                 .sorted(Comparator.comparing((HaproxyRoute route) -> route.claim.pattern(), HostPattern.CLOSEST_FIRST)
-                        .thenComparing(route -> -route.claim.path().length()));
+                        .thenComparingInt(route -> -route.claim.path().length()));
     }
 
     /** The ACL condition that matches this route's HTTP requests. */

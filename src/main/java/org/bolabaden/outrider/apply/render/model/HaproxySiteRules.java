@@ -168,7 +168,7 @@ final class HaproxySiteRules {
         Site.Changes changes = site.changes();
         if (changes.stripPath()) {
             for (String path : site.reach().paths().stream()
-                    .sorted(Comparator.comparing(String::length))
+                    .sorted(Comparator.comparingInt(String::length))
                     .toList()) {
                 rules.add("http-request set-header X-Forwarded-Prefix " + path + " if { var(txn.path) -m beg " + path
                         + "/ }");
@@ -176,7 +176,8 @@ final class HaproxySiteRules {
             rules.add("http-request replace-path "
                     + ProxyConfigQuoting.haproxy("^/+("
                             + site.reach().paths().stream()
-                                    .sorted(Comparator.comparing(String::length).reversed())
+                                    .sorted(Comparator.comparingInt(String::length)
+                                            .reversed())
                                     .map(path -> ProxyConfigQuoting.regex(path.substring(1)))
                                     .collect(Collectors.joining("|"))
                             + ")(/|$)(.*)")

@@ -19,7 +19,7 @@ record Redirect(String host, String path, boolean below, String to) {
         return site.changes().redirects().entrySet().stream()
                 .map(entry -> of(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparing((Redirect one) -> one.host.isEmpty())
-                        .thenComparing(one -> -one.path.length())
+                        .thenComparingInt(one -> -one.path.length())
                         .thenComparing(Redirect::below))
                 .toList();
     }

@@ -68,7 +68,7 @@ public record ServiceRouter(
                     false,
                     true));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /**

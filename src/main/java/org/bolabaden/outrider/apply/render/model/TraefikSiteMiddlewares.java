@@ -57,7 +57,8 @@ final class TraefikSiteMiddlewares {
                     "stripPrefix",
                     "prefixes: "
                             + list(service.site().reach().paths().stream()
-                                    .sorted(Comparator.comparing(String::length).reversed())));
+                                    .sorted(Comparator.comparingInt(String::length)
+                                            .reversed())));
         }
         builder.headers(":requests", "customRequestHeaders", withoutOtherSpellings(changes.requestHeaders()));
         if (changes.compress()) {
@@ -164,7 +165,7 @@ final class TraefikSiteMiddlewares {
         if (!protocol.http2()) {
             lines.add("disableHTTP2: true");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String list(Stream<String> texts) {

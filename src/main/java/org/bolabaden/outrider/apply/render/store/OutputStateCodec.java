@@ -79,7 +79,7 @@ public final class OutputStateCodec {
         } catch (IOException none) {
             return List.of();
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     static void write(Path file, Path output, OutputState state) throws IOException {

@@ -29,7 +29,7 @@ final class SamplePaths {
      */
     static Map<String, List<String>> of(List<Acl.Path> tests) {
         Set<String> stems =
-                new TreeSet<>(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+                new TreeSet<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
         stems.add("");
         tests.forEach(test -> stems.add(stem(test.value())));
         Set<String> exact =

@@ -54,7 +54,7 @@ final class MiddlewareConverter {
         List<String> accessKeys = new ArrayList<>(new TraefikConfigTree(draft.keys).keys());
         accessKeys.retainAll(ACCESS_KEYS);
         if (!accessKeys.equals(accessKeys.stream()
-                .sorted(Comparator.comparing(ACCESS_KEYS::indexOf))
+                .sorted(Comparator.comparingInt(ACCESS_KEYS::indexOf))
                 .toList())) {
             draft.lacks("the order of its middlewares; if two middlewares refuse a request, the client may now get"
                     + " a different error");

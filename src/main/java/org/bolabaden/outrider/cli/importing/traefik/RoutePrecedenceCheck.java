@@ -20,8 +20,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 final class RoutePrecedenceCheck {
     private record Claim(ConvertedRouter router, HostPattern host, String path) {}
 
-    private static final Comparator<Claim> CLOSEST_FIRST =
-            Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
+    private static final Comparator<Claim> CLOSEST_FIRST = Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST)
+            .thenComparingInt(claim -> -claim.path.length());
 
     /**
      * The pending changes to the imported services. They are applied at the end, so that making one service refuse all

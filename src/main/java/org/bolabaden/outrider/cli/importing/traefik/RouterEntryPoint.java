@@ -109,7 +109,7 @@ record RouterEntryPoint(String entryPoint, boolean tls, Optional<String> limit) 
         }
         List<Container.Port> published = new ArrayList<>(bridged.get().ports());
         published.removeIf(port -> port.inside() != entryPoint.port() || port.published() == 0 || port.udp());
-        return published;
+        return List.copyOf(published);
     }
 
     /** Returns true if that entry point is port 443 of the host. */

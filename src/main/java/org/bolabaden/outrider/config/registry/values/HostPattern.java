@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.names.HostName;
 public record HostPattern(String text) {
     /** The precedence of patterns that match the same host: plain names first, then wildcards, the longest first. */
     public static final Comparator<HostPattern> CLOSEST_FIRST = Comparator.comparing(HostPattern::isWild)
-            .thenComparing(host -> -host.text.length())
+            .thenComparingInt(host -> -host.text.length())
             .thenComparing(HostPattern::text);
 
     private static final String EVERY = "*";

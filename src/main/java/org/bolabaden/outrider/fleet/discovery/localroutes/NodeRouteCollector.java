@@ -314,7 +314,7 @@ final class NodeRouteCollector {
      */
     private static NodeRoute both(NodeRoute one, NodeRoute other) {
         Comparator<NodeRoute> leading = Comparator.comparing(NodeRoute::mainScheme)
-                .thenComparing(route ->
+                .thenComparingInt(route ->
                         -route.variant(route.mainScheme()).orElseThrow().priority());
         NodeRoute first = (leading.compare(one, other) <= 0 ? one : other)
                 .with(one.copyPolicy().stricter(other.copyPolicy()));

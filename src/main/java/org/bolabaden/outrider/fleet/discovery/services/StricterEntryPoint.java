@@ -60,7 +60,7 @@ public record StricterEntryPoint(Map<NodeName, NodeRoutes> routesByNode, AbsentN
                         .flatMap(node -> of(node).stream())
                         .filter(other -> other.hasMoreThan(own))
                         .min(Comparator.comparing((Guarded other) -> nodes.isDead(other.node))
-                                .thenComparing(other -> -other.accessControl.size())
+                                .thenComparingInt(other -> -other.accessControl.size())
                                 .thenComparing(Guarded::node)))
                 .map(other -> new EntryPointDetour(
                         other.node,

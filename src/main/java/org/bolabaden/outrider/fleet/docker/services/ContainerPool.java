@@ -77,7 +77,7 @@ record ContainerPool(List<Copy> copies, Instant since) {
                 .filter(copy -> !anyRuns || copy.published().gone().isEmpty())
                 .sorted(Comparator.comparing(Copy::node)
                         .thenComparing(copy -> copy.published().gone().orElse(Instant.EPOCH), Comparator.reverseOrder())
-                        .thenComparing(copy -> copy.published().published()))
+                        .thenComparingInt(copy -> copy.published().published()))
                 .forEach(copy -> distinct.putIfAbsent(
                         copy.node() + ":" + copy.published().published(), copy));
         return new ContainerPool(

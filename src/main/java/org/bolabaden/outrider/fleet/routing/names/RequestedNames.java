@@ -23,7 +23,7 @@ public record RequestedNames(List<RequestedName> rows) {
 
     public static RequestedNames of(Stream<RequestedName> rows) {
         return new RequestedNames(rows.distinct()
-                .sorted(Comparator.comparing(RequestedName::host).thenComparing(RequestedName::port))
+                .sorted(Comparator.comparing(RequestedName::host).thenComparingInt(RequestedName::port))
                 .toList());
     }
 

@@ -77,7 +77,7 @@ public record TurnApplier(HolderOutcome holders, AbsentNodes nodes) {
                                 service.copyPolicy().stricter(decision.copyPolicy()),
                                 Optional.of(turn),
                                 service.backends().stream()
-                                        .sorted(Comparator.comparing(
+                                        .sorted(Comparator.comparingInt(
                                                 backend -> decision.order().indexOf(nodes.present(backend.node()))))
                                         .toList())));
     }

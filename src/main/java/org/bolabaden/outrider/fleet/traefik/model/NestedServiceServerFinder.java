@@ -41,7 +41,7 @@ public record NestedServiceServerFinder(Map<String, TraefikService> services) {
         List<URI> urls = new ArrayList<>();
         service.servers().forEach(url -> parse(url).ifPresent(urls::add));
         children.apply(service).forEach(child -> urls.addAll(urls(child, children, seen)));
-        return urls;
+        return List.copyOf(urls);
     }
 
     /** Returns empty for a text that names no host and port. */

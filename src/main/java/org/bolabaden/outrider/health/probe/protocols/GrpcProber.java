@@ -68,7 +68,7 @@ public final class GrpcProber implements Http2Prober.ResponseHandler {
     public NextProberAction headers(Http2Headers headers, boolean last) {
         if (status < 200) {
             NextProberAction begun = begin(headers);
-            if (begun != NextProberAction.LISTEN || status < 200) {
+            if (!begun.equals(NextProberAction.LISTEN) || status < 200) {
                 return begun;
             }
         }

@@ -67,7 +67,7 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
 
         @Override
         public NextProberAction endOfStream() {
-            return http2 == http1 ? http1.endOfStream() : http2.endOfStream();
+            return http2.equals(http1) ? http1.endOfStream() : http2.endOfStream();
         }
 
         @Override
@@ -126,7 +126,7 @@ public record Http1ToHttp2Adapter(Prober.Source http1, String scheme) implements
         }
 
         private NextProberAction ended(NextProberAction action) {
-            return action == NextProberAction.LISTEN ? http1.endOfStream() : action;
+            return action.equals(NextProberAction.LISTEN) ? http1.endOfStream() : action;
         }
 
         private static byte[] head(Http2Headers headers) {

@@ -108,7 +108,7 @@ final class Http2Prober implements Prober {
             return new NextProberAction.Failed(Kind.PROTOCOL);
         }
         channel.writeInbound(Unpooled.copiedBuffer(bytes));
-        if (outcome != NextProberAction.LISTEN) {
+        if (!outcome.equals(NextProberAction.LISTEN)) {
             return outcome;
         }
         if (!channel.isOpen()) {
@@ -144,7 +144,7 @@ final class Http2Prober implements Prober {
     }
 
     private void decide(NextProberAction step) {
-        if (outcome == NextProberAction.LISTEN) {
+        if (outcome.equals(NextProberAction.LISTEN)) {
             outcome = step;
         }
     }
@@ -164,7 +164,7 @@ final class Http2Prober implements Prober {
         @Override
         public void onHeadersRead(
                 ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean last) {
-            if (outcome == NextProberAction.LISTEN) {
+            if (outcome.equals(NextProberAction.LISTEN)) {
                 decide(handler.headers(headers, last));
             }
         }
@@ -184,7 +184,7 @@ final class Http2Prober implements Prober {
 
         @Override
         public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean last) {
-            if (outcome == NextProberAction.LISTEN) {
+            if (outcome.equals(NextProberAction.LISTEN)) {
                 decide(handler.data(data.nioBuffer(), last));
             }
             // Reporting all bytes as consumed lets the peer send as many again.

@@ -56,7 +56,7 @@ public final class HttpProber implements Prober {
     public NextProberAction received(ByteBuffer bytes) {
         while (body == null && bytes.hasRemaining()) {
             NextProberAction next = header(bytes.get());
-            if (next != NextProberAction.LISTEN) {
+            if (!next.equals(NextProberAction.LISTEN)) {
                 return next;
             }
         }
@@ -154,7 +154,7 @@ public final class HttpProber implements Prober {
         }
         NextProberAction other =
                 seen == null ? NextProberAction.PASSED : judge(Kind.WRONG_SERVICE, matcher.identity, seen);
-        if (other != NextProberAction.PASSED) {
+        if (!other.equals(NextProberAction.PASSED)) {
             return other;
         }
         if (source.request.countsHops() && status == HopHeaders.ABSENT) {
@@ -167,7 +167,7 @@ public final class HttpProber implements Prober {
             return NextProberAction.PASSED;
         }
         NextProberAction headerResult = judge(Kind.HEADER_MISMATCH, matcher.headers, seen);
-        return headerResult == NextProberAction.PASSED && matcher.wantsBody() ? beginBody(seen) : headerResult;
+        return headerResult.equals(NextProberAction.PASSED) && matcher.wantsBody() ? beginBody(seen) : headerResult;
     }
 
     private static boolean isRedirect(int status) {

@@ -8,7 +8,6 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
 /**
@@ -21,12 +20,11 @@ final class BackendRequestFailures {
 
     BackendRequestFailures(List<Cause> causes) {
         for (Cause cause : causes) {
-            if (cause.kind() == CauseKind.OUTLIER) {
-                ofBackends.put(cause.subject(), cause.why());
-            } else if (cause.kind() == CauseKind.FAILING) {
-                ofServices.putIfAbsent(cause.subject(), cause.why());
-            } else if (cause.kind() == CauseKind.VISIT) {
-                cause.down().forEach(service -> ofServices.putIfAbsent(service, cause.why()));
+            switch (cause.kind()) {
+                case OUTLIER -> ofBackends.put(cause.subject(), cause.why());
+                case FAILING -> ofServices.putIfAbsent(cause.subject(), cause.why());
+                case VISIT -> cause.down().forEach(service -> ofServices.putIfAbsent(service, cause.why()));
+                default -> {}
             }
         }
     }

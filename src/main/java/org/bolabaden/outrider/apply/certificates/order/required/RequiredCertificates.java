@@ -77,7 +77,7 @@ public final class RequiredCertificates {
     private static Optional<String> domainOf(String name, List<String> domains) {
         return domains.stream()
                 .filter(domain -> name.equals(domain) || name.endsWith("." + domain))
-                .min(Comparator.comparing(String::length));
+                .min(Comparator.comparingInt(String::length));
     }
 
     private static CertificateNames wildcard(String name, String domain) {

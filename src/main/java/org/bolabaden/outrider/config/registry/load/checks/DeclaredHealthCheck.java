@@ -57,7 +57,7 @@ public record DeclaredHealthCheck(Optional<CheckKind> kind, DecodedValuesByKey w
                     .ifPresent(unfit -> errors.add(
                             unfit,
                             "does not fit a check of type " + actual.word() + ", expected "
-                                    + (actual.keys().contains(key) && actual == CheckKinds.HTTP
+                                    + (actual.keys().contains(key) && actual.equals(CheckKinds.HTTP)
                                             ? "a status such as 200, or {body: TEXT}"
                                             : "type: " + CheckKinds.taking(key, unfit.value()))));
         }
