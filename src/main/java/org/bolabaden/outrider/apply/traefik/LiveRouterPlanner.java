@@ -69,6 +69,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private final EventSink events;
     private final ApiHealth health;
     private final boolean savesState;
+    private final boolean isFirstStart;
     private final FailureReportingStateWriter disk;
 
     private final CountDownLatch read = new CountDownLatch(1);
@@ -117,7 +118,9 @@ public final class LiveRouterPlanner implements RouterPlanner {
                 events,
                 "after a restart, Outrider would not remember"
                         + " which of your Traefik routers restrict access to a service");
-        this.saved = SavedTraefikState.read(configuration.get().settings().stateDir());
+        Path stateDirectory = configuration.get().settings().stateDir();
+        this.saved = SavedTraefikState.read(stateDirectory);
+        this.isFirstStart = !SavedTraefikState.isIn(stateDirectory);
     }
 
     /**
@@ -167,7 +170,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
         if (!apiUnread) {
             probed = List.of();
         } else if (savesState && !pending && TraefikPoller.writesForTraefik(now.settings())) {
-            probed = Stream.concat(probed.stream(), probe.round(configuration.get(), protectedSites()).stream())
+            probed = Stream.concat(probed.stream(), probe.round(configuration.get(), knownProtectedSites()).stream())
                     .distinct()
                     .toList();
         }
@@ -184,8 +187,18 @@ public final class LiveRouterPlanner implements RouterPlanner {
         return configuration.get().settings();
     }
 
-    /** Returns the sites that the other nodes must not serve. Before the first plan, the remembered routers count. */
+    /** Returns the sites that the other nodes must not serve. Until this node has ever seen its routers, any site may have a login. */
     public ProtectedSites protectedSites() {
+        Configuration configured = configuration.get();
+        return planned == null && isFirstStart && TraefikPoller.writesForTraefik(configured.settings())
+                ? new ProtectedSites(LoginProbe.mayHaveALogin(configured.registry())
+                        .filter(Service::hasLocal)
+                        .collect(Collectors.toMap(service -> service.name().value(), _ -> List.of())))
+                : knownProtectedSites();
+    }
+
+    /** Before the first plan, the remembered routers count. */
+    private ProtectedSites knownProtectedSites() {
         Planned now = planned;
         if (now != null) {
             return now.decision().protectedSites();
@@ -322,7 +335,10 @@ public final class LiveRouterPlanner implements RouterPlanner {
     }
 
     private void remember(SavedTraefikState next, NodeSettings configured) {
-        if (!savesState || (next.equals(saved) && !disk.isBehind())) {
+        // The file also tells a later start that this node has seen its routers.
+        boolean isMissing =
+                TraefikPoller.writesForTraefik(configured) && !SavedTraefikState.isIn(configured.stateDir());
+        if (!savesState || (next.equals(saved) && !disk.isBehind() && !isMissing)) {
             return;
         }
         saved = next;

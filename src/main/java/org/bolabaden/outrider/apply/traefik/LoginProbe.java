@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.peers.ProtectedSites;
@@ -87,10 +89,15 @@ final class LoginProbe {
                 .toList();
     }
 
+    /** Returns the sites that would be served round a label's login. */
+    static Stream<Service> mayHaveALogin(Registry registry) {
+        return registry.services().values().stream()
+                .filter(service -> service.isListedSite() && !service.isDeclaredOpen() && !service.hasAuthentication());
+    }
+
     private static Map<String, Backend> hosts(Registry registry, ProtectedSites skipped) {
         Map<String, Backend> hosts = new TreeMap<>();
-        registry.services().values().stream()
-                .filter(service -> service.isListedSite() && !service.isDeclaredOpen() && !service.hasAuthentication())
+        mayHaveALogin(registry)
                 .filter(service ->
                         !skipped.byService().containsKey(service.name().value()))
                 .forEach(service -> service.backends().stream()

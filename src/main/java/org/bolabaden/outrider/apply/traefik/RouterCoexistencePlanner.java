@@ -375,7 +375,12 @@ final class RouterCoexistencePlanner {
                         protecting.stream().map(UserDefinedRouter::text), protectedWithin(service, hosts).stream())
                 .toList();
         if (!own.isEmpty()) {
-            restrict(service, own, service.hasLocal() && protecting.stream().noneMatch(UserDefinedRouter::isGuessed));
+            restrict(
+                    service,
+                    own,
+                    protecting.isEmpty()
+                            ? service.hasLocal()
+                            : protecting.stream().allMatch(router -> concernsPeers(service, router)));
         }
         // Only the other node can tell whether further middlewares match its routers'. It then reports nothing.
         Optional<Protection> elsewhere =
@@ -426,16 +431,19 @@ final class RouterCoexistencePlanner {
                 .toList();
     }
 
+    /** A router for many hosts says nothing about the backends on other nodes. */
+    private static boolean concernsPeers(Service service, UserDefinedRouter protecting) {
+        return !protecting.isGuessed()
+                && (service.hasLocal()
+                        || (protecting.present() && !protecting.rule().takesUnnamedHosts()));
+    }
+
     private OfService held(Service service, UserDefinedRouter protecting, boolean byTls) {
         remember(protecting);
-        // A router for many hosts says nothing about the backends on other nodes.
-        boolean ofTheSite = service.hasLocal()
-                || (protecting.present() && !protecting.rule().takesUnnamedHosts());
         restrict(
                 service,
                 List.of(),
-                ofTheSite
-                        && !protecting.isGuessed()
+                concernsPeers(service, protecting)
                         && service.site().entryPoint().options().isEmpty());
         String why = byTls
                 ? "your router has TLS options, which Traefik would drop if Outrider added a second router"

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.traefik;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,10 @@ record SavedTraefikState(
      */
     static SavedTraefikState read(Path stateDirectory) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toState).orElse(NOTHING);
+    }
+
+    static boolean isIn(Path stateDirectory) {
+        return Files.exists(stateDirectory.resolve(NAME));
     }
 
     void write(Path stateDirectory) throws IOException {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -70,7 +72,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     private final ObservableValue<RoutingDecision> routing;
     private final Optional<DockerFilterUpdater> filter;
-    private boolean started;
+    private final Set<PeriodicWorker> started = new HashSet<>();
 
     // Only the stage's thread uses this field.
     private RoutingDecision handedOn;
@@ -350,10 +352,12 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     @Override
     public synchronized void configure(Configuration running) {
         sources.docker.configure(running);
-        if (!started && running.settings().discovery().isPresent()) {
-            started = true;
-            ownWorkers().forEach(PeriodicWorker::start);
-        }
+        // Without discovery, only the peers' reports change a decision: they say which nodes are private.
+        boolean hasPeers = !PeerList.of(running.settings(), running.registry()).isEmpty();
+        ownWorkers()
+                .filter(one -> running.settings().discovery().isPresent() || (one.equals(worker) && hasPeers))
+                .filter(started::add)
+                .forEach(PeriodicWorker::start);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.oracle.exposure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Judges an answer by the drawn fleet, and by what each host did before Outrider ran.
@@ -50,12 +51,13 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
         Site site = visit.site();
         String path = visit.path();
         List<Copy> strictest = site.copiesFor(path).stream()
-                .filter(copy -> !site.isOpenOne(copy, path))
+                .filter(copy -> site.paths().stream().noneMatch(any -> site.isOpenOne(copy, any)))
                 .toList();
         return visit.name().equals(site.host())
                 && visit.client() != Client.LIAR
                 && entryAdmits(visit)
                 && site.copies().stream().allMatch(copy -> admits(copy, visit))
+                && !strictest.isEmpty()
                 && !cannotBeRanked(strictest, path)
                 && !isClosedByItsEntry(visit)
                 && strictest.stream()
@@ -102,7 +104,9 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                     && visit.site().entry() != Site.Entry.PUBLIC;
             return copy.is(Copy.Trait.LISTED) && accessControl.isEmpty() && !needsTheLabel;
         }
-        return wiring != Wiring.HEADERS || accessControl.stream().noneMatch(Middleware::seesTheAddress);
+        return wiring != Wiring.HEADERS
+                || Stream.concat(copy.middlewares().stream(), copy.atAdmin().stream())
+                        .noneMatch(Middleware::seesTheAddress);
     }
 
     private boolean admits(Copy copy, Visit visit) {
