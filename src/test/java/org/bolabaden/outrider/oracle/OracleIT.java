@@ -35,7 +35,7 @@ class OracleIT {
     @Test
     void privateNodesDifferingCopiesAndListedSitesOpenNothingAndRefuseNobodyWithoutAReason(@TempDir Path directory)
             throws IOException {
-        assertThat(ExposureOracle.run(directory, "7/PROXY/HOME+PUBLIC+PUBLIC/14-25"))
+        assertThat(ExposureOracle.run(directory, "7/PROXY/HOME+PUBLIC+PUBLIC/14-25, 7/LISTS/HOME+PUBLIC+PUBLIC/0-19"))
                 .isEmpty();
     }
 }

@@ -206,6 +206,31 @@ class ListedSitesTest {
     }
 
     @Test
+    void aNodeWithoutABackendTellsOfItsLoginForAPathToo() throws Exception {
+        backend = "node2:80";
+        usersRouter(ADMIN, "middlewares: [login]");
+        render(TRAEFIK);
+
+        assertThat(planner.protectedSites().byService()).isEqualTo(Map.of(HOST, List.of(ADMIN)));
+    }
+
+    @Test
+    void aNodeThatHasNeverSeenItsRoutersCallsItsSitesProtected() throws Exception {
+        render(TRAEFIK);
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        Registry registry = files.registry(settings);
+        assertThat(LiveRouterPlanner.readOnce(settings, registry)
+                        .protectedSites()
+                        .byService())
+                .containsOnlyKeys(HOST);
+
+        SavedTraefikState.NOTHING.write(directory);
+        assertThat(LiveRouterPlanner.readOnce(settings, registry).protectedSites())
+                .isEqualTo(ProtectedSites.NONE);
+    }
+
+    @Test
     void aLoginOnAnotherNodeClosesTheSiteInEveryTemplate() throws Exception {
         Files.writeString(directory.resolve("own.tmpl"), "{#for service in http}{service.name}{/for}");
         assertThat(render("own.tmpl")).contains(HOST);
