@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
  * <p>HTTP routers are compared if they have the same name, or want the same requests at the same priority. Other routers
  * rank as in one Traefik, where a higher priority or a longer path is how users make an exception from a login.
  *
- * @param listed whether services.yaml lists nodes for the host, so that priorities do not tell applications apart
+ * @param listed whether services.yaml lists nodes or backends for the host, so that priorities do not tell applications apart
  */
 record CopyComparison(RouteClaim claim, RouteClaim strict, boolean listed) {
     private static final int HTTPS_PORT = 443;

@@ -105,7 +105,9 @@ public record StricterCopyRule(
      * itself, or another router of its container, if {@code strict} protects a path that this claim's node leaves open.
      */
     private Optional<RouteClaim> copyOf(RouteClaim claim, RouteClaim strict, List<RouteClaim> ofHost) {
-        if (new CopyComparison(claim, strict, isListed(claim)).closes()) {
+        // All containers of a host with backends in services.yaml are copies, whatever their routers are called.
+        boolean written = rules.isWrittenAndMayBeProtected(claim.host().text());
+        if (new CopyComparison(claim, strict, written || isListed(claim)).closes()) {
             return Optional.of(strict);
         }
         boolean leavesPathOpen = claim.source() == Source.TRAEFIK
@@ -116,7 +118,8 @@ public record StricterCopyRule(
                 && onNodeOf(claim, ofHost).noneMatch(strict::hasRuleOf);
         return onNodeOf(strict, ofHost)
                 .filter(other -> leavesPathOpen && other.runs() == strict.runs())
-                .filter(other -> CopyComparison.haveOneName(claim, other)
+                .filter(other -> (CopyComparison.haveOneName(claim, other)
+                                || (written && other.requests().all()))
                         && service.apply(other).equals(service.apply(strict)))
                 .findFirst();
     }

@@ -57,7 +57,7 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                 && visit.client() != Client.LIAR
                 && entryAdmits(visit)
                 && site.copies().stream().allMatch(copy -> admits(copy, visit))
-                && !strictest.isEmpty()
+                && (site.paths().size() == 1 || hasAStrictestCopy(site))
                 && !cannotBeRanked(strictest, path)
                 && !isClosedByItsEntry(visit)
                 && strictest.stream()
@@ -79,6 +79,14 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                 && site.entry() == Site.Entry.ALIAS
                 && site.paths().contains(Copy.ADMIN);
         return site.isListed() && (privateName || lacksAPathsLogin || aliasSkipsALogin);
+    }
+
+    /** Routers are closed one by one, so copies that are each stricter at another path may leave none. */
+    private static boolean hasAStrictestCopy(Site site) {
+        return site.copies().stream()
+                .anyMatch(copy -> site.copies().stream()
+                        .allMatch(other -> copy.isOneApplicationWith(other)
+                                && site.paths().stream().allMatch(path -> copy.covers(other, path))));
     }
 
     /** Of two auth servers nobody can tell which is stricter, so both copies may be closed. */

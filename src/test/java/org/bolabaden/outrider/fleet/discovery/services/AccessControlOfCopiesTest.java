@@ -124,6 +124,23 @@ class AccessControlOfCopiesTest {
     }
 
     @Test
+    void aListedSitesCopyThatLacksTheLoginOfAPathIsClosedWhateverItsRouterIsCalled(@TempDir Path directory)
+            throws ConfigurationException {
+        String entry = "discovery: {}\nhttp: {shop.example.org: {backends: ['node2:80']}}";
+        NodeRoute admin = TestRoutes.needing(
+                label("shop", SharedServicesFixture.ADMIN, 50),
+                HeaderHopRequirements.NONE.allowing(List.of("10.0.0.0/8")));
+
+        assertThat(state(directory, entry, node1(label("store", WHOLE, 30)), node2(label("shop", WHOLE, 30), admin))
+                        .running()
+                        .registry()
+                        .hopConfig()
+                        .closed())
+                .extracting(HopConfig.Closed::rule)
+                .containsExactly(WHOLE);
+    }
+
+    @Test
     void anOpenLabelBelowAProtectedPatternOfServicesYamlIsClosedUntilItsNodeIsListed(@TempDir Path directory)
             throws ConfigurationException {
         String pattern = "discovery: {}\nhttp: {'*.example.org': {allow: [10.0.0.0/8], backends: ['node2:80']}%s}";
