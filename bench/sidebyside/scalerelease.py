@@ -20,12 +20,12 @@ from .usualfleet import NODES
 POLL = 0.01
 REQUESTS_IN_A_SAMPLE = 40
 # The other nodes and Traefik go on working after the first answer, which must not delay the next fleet's sample.
-AFTER_A_CHANGE = 0.3
+AFTER_A_CHANGE, AND_FOR_EACH_CONTAINER = 0.5, 0.003
 LEAST_ROUNDS, RESAMPLES = 2, 2000
 HOW = (
-    "These are the growing fleets, with volumes on two thirds of the containers. Each build has a fleet of each size on the files of its own "
-    "installer, and all run at the same time. They take turns for each sample. The measured sites have a volume. After a boot, all programs of one "
-    "node start at once. A sample of latency is the median of "
+    "These are the growing fleets, with volumes on two thirds of the containers. Each build has a fleet on the files of its own installer. "
+    "The two fleets of a size run at the same time, and take turns for each sample. The measured sites have a volume. At a boot, all programs of one "
+    "node start at once, and that node is off between its samples. A sample of latency is the median of "
     f"{REQUESTS_IN_A_SAMPLE} requests on a kept connection, and a sample of CPU is one node. Each cell has the mean of its samples. The ratio's "
     "range is its 95 % confidence interval, from resampling the pairs."
 )
@@ -35,15 +35,15 @@ HOW = (
 class Seconds:
     """How long each phase lasts. A slower machine takes fewer samples."""
 
-    warm_up: float
+    warms_up: bool
     rest: float
     requests: float
     new_containers: float
     boots: float
 
 
-FULL = Seconds(scale.WARM_UP + max(scale.SIZES) / scale.CONTAINERS_SETTLED_PER_SECOND, scale.REST, 15, 80, 140)
-QUICK = Seconds(5, 5, 2, 10, 10)
+FULL = Seconds(True, scale.REST, 15, 80, 100)
+QUICK = Seconds(False, 5, 2, 10, 10)
 
 
 @dataclass(frozen=True)
@@ -51,6 +51,9 @@ class _Fleet:
     size: int
     build: outrider.Build
     nodes: list[ScaleNode]
+
+    def settle(self) -> None:
+        time.sleep(AFTER_A_CHANGE + AND_FOR_EACH_CONTAINER * self.size)
 
     def sites(self) -> dict[str, tuple[str, ScaleNode]]:
         """A site of the first node and one of the second, each with its node."""
@@ -66,30 +69,40 @@ def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], second
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
     samples: Samples = defaultdict(lambda: defaultdict(list))
-    with contextlib.ExitStack() as stack:
-        fleets = _install(stack, scratch, builds, sorted(sizes, reverse=True))
-        say("release: the fleets start")
-        for fleet in fleets:
-            scale.start(fleet.nodes, fleet.size)
-        say(f"release: {seconds.warm_up:.0f} s of warm-up, then {seconds.rest:.0f} s at rest")
-        time.sleep(seconds.warm_up)
-        _rest(fleets, seconds.rest, samples)
-        for phase, duration in ((_requests, seconds.requests), (_new_container, seconds.new_containers), (_boot, seconds.boots)):
-            say(f"release: {phase.__name__.strip('_').replace('_', ' ')} for {duration:.0f} s")
-            _take_turns(fleets, phase, duration, samples)
+    for size in sizes:
+        with contextlib.ExitStack() as stack:
+            _sample(_install(stack, scratch, builds, size), seconds, samples, say)
     rows = [[name, f"{size:,}", *_compare(of["earlier"], of["this"])] for size in sizes for (name, at), of in samples.items() if at == size]
     return figures.table(["", "containers", "earlier", "this", "ratio", "samples"], rows)
 
 
-def _install(stack: contextlib.ExitStack, scratch: str, builds: list[outrider.Build], sizes: list[int]) -> list[_Fleet]:
-    def install(size: int, build: outrider.Build, own: contextlib.ExitStack) -> _Fleet:
+def _sample(fleets: list[_Fleet], seconds: Seconds, samples: Samples, say: Callable[[str], None]) -> None:
+    size = fleets[0].size
+    say(f"release: the fleets of {size} containers start")
+    for fleet in fleets:
+        scale.start(fleet.nodes, size)
+    if seconds.warms_up:
+        time.sleep(scale.WARM_UP + size / scale.CONTAINERS_SETTLED_PER_SECOND)
+    say(f"release: {seconds.rest:.0f} s at rest")
+    _rest(fleets, seconds.rest, samples)
+    say("release: requests, new containers and boots")
+    _take_turns(fleets, _requests, seconds.requests, samples)
+    _take_turns(fleets, _new_container, seconds.new_containers, samples)
+    # A node that has booted visits all sites, which would delay the other fleet's boot.
+    for fleet in fleets:
+        fleet.nodes[0].power_off()
+    _take_turns(fleets, _boot, seconds.boots, samples)
+
+
+def _install(stack: contextlib.ExitStack, scratch: str, builds: list[outrider.Build], size: int) -> list[_Fleet]:
+    def install(build: outrider.Build, own: contextlib.ExitStack) -> _Fleet:
         directory = os.path.join(scratch, f"{build.name}{size}")
         os.makedirs(directory)
         lan = own.enter_context(network.Lan(*NODES, CLIENT))
         return _Fleet(size, build, own.enter_context(scalefleet.fleet(lan, directory, build, size)))
 
     with ThreadPoolExecutor() as pool:
-        begun = [pool.submit(install, size, build, stack.enter_context(contextlib.ExitStack())) for size in sizes for build in builds]
+        begun = [pool.submit(install, build, stack.enter_context(contextlib.ExitStack())) for build in builds]
     return [one.result() for one in begun]
 
 
@@ -135,13 +148,12 @@ def _requests(fleet: _Fleet, _: int) -> Sample:
 
 def _new_container(fleet: _Fleet, number: int) -> Sample:
     waited = scale.add_container(f"new{number}", fleet.nodes[1], fleet.nodes[0], POLL)
-    time.sleep(AFTER_A_CHANGE)
+    fleet.settle()
     return {"until another node serves a new container, s": waited}
 
 
 def _boot(fleet: _Fleet, _: int) -> Sample:
     node = fleet.nodes[0]
-    node.power_off()
     began = time.monotonic()
     node.boot()
 
@@ -152,7 +164,8 @@ def _boot(fleet: _Fleet, _: int) -> Sample:
 
     with ThreadPoolExecutor() as pool:
         waits = {f"from a boot until a node serves {whose}, s": pool.submit(partial(wait_for, *site)) for whose, site in fleet.sites().items()}
-    time.sleep(AFTER_A_CHANGE)
+    node.power_off()
+    fleet.settle()
     return {name: wait.result() for name, wait in waits.items()}
 
 
