@@ -20,7 +20,7 @@ from .usualfleet import NODES
 POLL = 0.01
 REQUESTS_IN_A_SAMPLE = 40
 # The other nodes and Traefik go on working after the first answer, which must not delay the next fleet's sample.
-AFTER_A_CHANGE, AND_FOR_EACH_CONTAINER = 0.5, 0.003
+AFTER_A_CHANGE, AND_FOR_EACH_CONTAINER = 1.5, 0.003
 LEAST_ROUNDS, RESAMPLES = 2, 2000
 HOW = (
     "These are the growing fleets, with volumes on two thirds of the containers. Each build has a fleet on the files of its own installer. "
