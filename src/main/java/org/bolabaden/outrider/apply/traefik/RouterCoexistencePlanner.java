@@ -247,8 +247,9 @@ final class RouterCoexistencePlanner {
                         && !isProtecting(entry.getKey())
                         && !userConfig.redirects(entry.getKey().middlewares()));
         Optional<UserDefinedRouter> protecting = taking.entrySet().stream()
-                .filter(entry ->
-                        protectsAll(entry.getKey(), entry.getValue(), open) || missesAHost(entry.getKey(), hosts))
+                .filter(entry -> protectsAll(entry.getKey(), entry.getValue(), open)
+                        || (isProtecting(entry.getKey())
+                                && RulesAtAliases.of(entry.getKey(), service).isEmpty()))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .or(() -> siblings(hosts)
@@ -331,12 +332,6 @@ final class RouterCoexistencePlanner {
                 || (protects && !isExcludable(router));
     }
 
-    /** Returns true if the paths that this router protects would be open at another host name of the same service. */
-    private boolean missesAHost(UserDefinedRouter router, Set<String> hosts) {
-        return isProtecting(router)
-                && hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleHostCoverage.NOTHING);
-    }
-
     private static boolean isExcludable(UserDefinedRouter router) {
         return Rule.fault(router.text(), Protocol.HTTP).isEmpty();
     }
@@ -372,7 +367,9 @@ final class RouterCoexistencePlanner {
             List<String> middlewares,
             boolean harmless) {
         List<String> own = Stream.concat(
-                        protecting.stream().map(UserDefinedRouter::text), protectedWithin(service, hosts).stream())
+                        protecting.stream()
+                                .flatMap(router -> RulesAtAliases.of(router, service).orElseThrow().stream()),
+                        protectedWithin(service, hosts).stream())
                 .toList();
         if (!own.isEmpty()) {
             restrict(

@@ -113,6 +113,9 @@ class BesideRoutersTest {
         assertThat(status(HOST, "/admin", "")).isEqualTo(401);
         assertThat(status(HOST, "/admin/logo.png", "")).isEqualTo(401);
         assertThat(status(DIRECT, "/admin", "")).as("nobody's").isEqualTo(418);
+        assertThat(who("a-longer-name.example.org", "/")).isEqualTo("ours");
+        assertThat(status("a-longer-name.example.org", "/admin", "")).isEqualTo(418);
+        assertThat(status("a-longer-name.example.org", "/admin/logo.png", "")).isEqualTo(418);
     }
 
     @Test

@@ -109,15 +109,14 @@ class RouterCoexistencePlannerTest {
 
     @Test
     void anAliasIsNoWayRoundALoginForSomePaths() {
-        String both = "(Host(`app.example.org`) || Host(`old.example.org`)) && PathPrefix(`/admin`)";
-        String one = "Host(`app.example.org`) && PathPrefix(`/admin`)";
+        UserDefinedRouter admin = router("Host(`app.example.org`) && PathPrefix(`/admin`)", "auth@file");
 
-        assertThat(routers(decide(app().aliases("old.example.org"), List.of(), router(one, "auth@file")))
+        assertThat(routers(decide(app().aliases("old.example.org"), List.of(), admin))
+                        .rule(List.of(HOST)))
+                .contains("!(Host(`old.example.org`) && PathPrefix(`/admin`))");
+        assertThat(routers(decide(app().aliases("*.old.example.org"), List.of(), admin))
                         .open())
                 .isFalse();
-        assertThat(routers(decide(app().aliases("old.example.org"), List.of(), router(both, "auth@file")))
-                        .open())
-                .isTrue();
     }
 
     @Test

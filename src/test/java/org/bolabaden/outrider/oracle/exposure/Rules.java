@@ -75,10 +75,7 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                 && site.copies().size() > 1;
         boolean lacksAPathsLogin =
                 own.filter(copy -> site.isOpenOne(copy, Copy.ADMIN)).isPresent();
-        boolean aliasSkipsALogin = own.isEmpty()
-                && site.entry() == Site.Entry.ALIAS
-                && site.paths().contains(Copy.ADMIN);
-        return site.isListed() && (privateName || lacksAPathsLogin || aliasSkipsALogin);
+        return site.isListed() && (privateName || lacksAPathsLogin);
     }
 
     /** Routers are closed one by one, so copies that are each stricter at another path may leave none. */
