@@ -25,14 +25,17 @@ record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<Nod
     FleetExposure of(NodeAddresses addresses, FleetRouteClaims claims) {
         Map<NodeName, NodeExposure> all = new TreeMap<>(before);
         input.peers().exposures().forEach((peer, reported) -> all.compute(peer, (_, _) -> reported.orElse(null)));
+        NodeSettings settings = input.configured().settings();
+        // A lone Outrider may list machines that run none as its nodes.
+        boolean isFleet =
+                settings.peers().tokenFile().isPresent() || settings.discovery().isPresent();
         addresses.peers().forEach((peer, its) -> {
-            if (!input.peers().exposures().containsKey(peer)) {
+            if (isFleet && !input.peers().exposures().containsKey(peer)) {
                 all.putIfAbsent(
                         peer, new NodeExposure(its.stream().anyMatch(NodeExposure::isPublicIpv4), false, List.of()));
             }
         });
         all.keySet().retainAll(nodes.peers());
-        NodeSettings settings = input.configured().settings();
         all.put(
                 nodes.self(),
                 new NodeExposure(

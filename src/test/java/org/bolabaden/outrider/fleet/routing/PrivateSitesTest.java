@@ -88,10 +88,15 @@ class PrivateSitesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", DISCOVERY})
+    @ValueSource(strings = {"peers: {token_file: token}\n", DISCOVERY})
     void aPeerThatHasNeverAnsweredIsPrivate(String watcher) throws Exception {
         assertThat(allowed(node(TestRoutes.HERE, watcher + PUBLIC, SHOP).decides(NOW)))
                 .isEqualTo(AddressRange.PRIVATE);
+    }
+
+    @Test
+    void aLoneOutriderServesTheMachinesThatItListsAsNodes() throws Exception {
+        assertThat(allowed(node(TestRoutes.HERE, PUBLIC, SHOP).decides(NOW))).isEmpty();
     }
 
     @Test
