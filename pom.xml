@@ -25,7 +25,8 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <!-- The next release needs a later protobuf-java than Quarkus has. -->
+    <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <openapi.version>4.3.5</openapi.version>
     <re2j.version>1.9</re2j.version>
     <acme4j.version>4.0.0</acme4j.version>
