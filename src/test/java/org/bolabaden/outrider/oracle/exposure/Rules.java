@@ -58,6 +58,7 @@ record Rules(Wiring wiring, List<Place> places, Set<Visit> admitted) {
                 && entryAdmits(visit)
                 && site.copies().stream().allMatch(copy -> admits(copy, visit))
                 && (site.paths().size() == 1 || hasAStrictestCopy(site))
+                && !strictest.isEmpty()
                 && !cannotBeRanked(strictest, path)
                 && !isClosedByItsEntry(visit)
                 && strictest.stream()
