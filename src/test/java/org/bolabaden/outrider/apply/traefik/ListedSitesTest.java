@@ -63,6 +63,7 @@ class ListedSitesTest {
     private String output = "traefik/ours.yaml";
     private String notes = "";
     private LiveRouterPlanner planner;
+    private String structure = "";
 
     private String render(String template) throws Exception {
         Files.createDirectories(directory.resolve("traefik"));
@@ -97,6 +98,7 @@ class ListedSitesTest {
         notes = Stream.concat(SafeDefaults.closedIn(settings, registry).stream(), planner.closed().stream())
                 .map(ClosedByDefault::line)
                 .collect(Collectors.joining("\n"));
+        structure = new Renderer().render(only.input(), TemplateModelBuilder.structureOf(model));
         return new Renderer().render(only.input(), model);
     }
 
@@ -203,6 +205,17 @@ class ListedSitesTest {
 
         assertThat(SitesProtectedByPeers.arePortable(List.of(ADMIN + " && Header(`Key`, `secret`)")))
                 .isFalse();
+    }
+
+    @Test
+    void haproxyIsReloadedWhenAPeerBeginsToProtectASite() throws Exception {
+        backend = "node2:80";
+        render(HAPROXY);
+        String open = structure;
+        node2Protects();
+        render(HAPROXY);
+
+        assertThat(structure).isNotEqualTo(open);
     }
 
     @Test
