@@ -20,6 +20,7 @@ final class FailureCountingClients implements AutoCloseable {
     private final Map<DemoNode, Streak> streaks = new HashMap<>();
     private int sent;
     private int failed;
+    private String gone = "";
     private volatile boolean closed;
 
     /**
@@ -43,14 +44,14 @@ final class FailureCountingClients implements AutoCloseable {
 
     private synchronized void count(DemoNode node, DemoResponse response) {
         sent++;
-        if (response.served()) {
+        if (!response.served()) {
+            failed++;
+            streaks.remove(node);
+        } else if (!response.text().equals(gone)) {
             streaks.merge(
                     node,
                     new Streak(1, System.nanoTime(), response.text()),
                     (old, next) -> new Streak(old.length() + 1, old.since(), next.server()));
-        } else {
-            failed++;
-            streaks.remove(node);
         }
     }
 
@@ -59,8 +60,9 @@ final class FailureCountingClients implements AutoCloseable {
         return streaks.size() == threads.size();
     }
 
-    /** Has {@link #steadySince} consider only the responses from now on. */
-    synchronized void startOver() {
+    /** Has {@link #steadySince} consider only the responses from now on, without a last one of the killed server. */
+    synchronized void startOver(DemoNode killed) {
+        gone = killed.name();
         streaks.clear();
     }
 

@@ -100,7 +100,7 @@ final class Tour {
         try (FailureCountingClients clients = clientsOf(SITE)) {
             Instant since = Instant.now();
             tell(SITE + " on " + victim.name() + " gets SIGKILL ...");
-            long began = kill(victim.job(demo.fleet().siteJob()), clients);
+            long began = kill(victim, demo.fleet().siteJob(), clients);
             String metric = metric("outrider_service_healthy_backends", 1, SITE);
             long moved = wait.forValue("the traffic to fail over", clients::steadySince);
             tell("%s serves all clients after %s. %s"
@@ -118,7 +118,7 @@ final class Tour {
         try (FailureCountingClients clients = clientsOf(DemoRedis.NAME)) {
             tell("Redis on %s gets SIGKILL. The Sentinels wait %d s before they vote ..."
                     .formatted(old.name(), DemoRedis.DOWN_AFTER.toSeconds()));
-            long began = kill(old.job(DemoRedis.NAME), clients);
+            long began = kill(old, DemoRedis.NAME, clients);
             long moved = wait.forValue("the writes to reach the new primary", clients::steadySince);
             tell("%s takes all writes after %s. Until then %s Acknowledged writes lost: %d."
                     .formatted(
@@ -131,11 +131,11 @@ final class Tour {
     }
 
     /** Kills the process under running clients, and returns the {@link System#nanoTime} of that. */
-    private long kill(String job, FailureCountingClients clients) throws MissedException {
+    private long kill(DemoNode node, String job, FailureCountingClients clients) throws MissedException {
         wait.until("successful requests before killing the process", clients::areServed);
         long began = System.nanoTime();
-        demo.processes().kill(job);
-        clients.startOver();
+        demo.processes().kill(node.job(job));
+        clients.startOver(node);
         return began;
     }
 
