@@ -38,6 +38,16 @@ public record ServerStateChangeOptions(Order order, boolean keptIfLast, boolean 
         KEEP_DRAINED,
         /** Send the server no request even as the last one, since it has no container or another role. */
         OMIT,
+        /** Keep the primary's sessions, and let new ones wait if the proxy can. */
+        HOLD_NEW,
+        /** Cut the primary's sessions, and give it no new ones for the moment. */
+        HOLD_ALL,
+        /** Keep the server out, since another is the primary. */
+        FENCE,
+        /** Keep the server out although it may pass a check of its role. */
+        FENCE_RIVAL,
+        /** Leave the server to the proxy's own check of its role, since it may be the primary. */
+        LEAVE_UNJUDGED,
         /** Write the server's address into no proxy. */
         BLOCK
     }

@@ -70,7 +70,30 @@ record SinglePrimaryPlanner(Service service, PlanInput input) {
                         service.namesPrimary()
                                 ? "no backend serves until a new primary is confirmed"
                                 : "no other backend takes over, since it may have other data")
-                : ready(backend, "the primary" + epoch(offered) + ": " + offered.proof());
+                : offered.hold().isPresent()
+                        ? plan(
+                                backend,
+                                Admin.READY,
+                                "the primary" + epoch(offered) + ": new sessions wait for the end of its failover",
+                                order(backend))
+                        : ready(backend, "the primary" + epoch(offered) + ": " + offered.proof());
+    }
+
+    /** Returns the order for a server that is out, or is held. */
+    private Order order(Backend backend) {
+        Primary primary = input.primary(service.name());
+        return switch (primary.precautions().get(backend.id())) {
+            case HOLD_NEW -> Order.HOLD_NEW;
+            case HOLD_ALL -> Order.HOLD_ALL;
+            case RIVAL -> Order.FENCE_RIVAL;
+            case UNJUDGED -> Order.LEAVE_UNJUDGED;
+            case null -> {
+                if (!service.namesPrimary() || primary.offered().equals(Optional.of(backend.id()))) {
+                    yield Order.APPLY;
+                }
+                yield primary instanceof Primary.Unknown ? Order.LEAVE_UNJUDGED : Order.FENCE;
+            }
+        };
     }
 
     private ServerPlan ready(Backend backend, String reason) {
@@ -92,7 +115,9 @@ record SinglePrimaryPlanner(Service service, PlanInput input) {
         String down = down(backend)
                 .map(verdict -> Status.DOWN.word() + ": " + verdict.reason() + "; ")
                 .orElse("");
-        return plan(backend, Admin.MAINT, down + what + "; " + why, Order.APPLY);
+        Order order = order(backend);
+        boolean held = order == Order.HOLD_NEW || order == Order.HOLD_ALL;
+        return plan(backend, Admin.MAINT, down + what + "; " + why, held ? Order.APPLY : order);
     }
 
     private Optional<BackendVerdict> down(Backend backend) {

@@ -24,18 +24,22 @@ final class RedisSite implements AutoCloseable {
 
     final RedisFleet fleet;
     final Sidecar sidecar;
-    private final Edge edge;
-    private final int port = Sidecar.freePort();
+    final Edge edge;
+    final int port = Sidecar.freePort();
 
     /** Starts everything, and waits until a write through HAProxy reaches the first Redis. */
     RedisSite(Path directory, String... redisLines) {
+        this(directory, HaproxyVersion.V2_6, redisLines);
+    }
+
+    RedisSite(Path directory, HaproxyVersion version, String... redisLines) {
         fleet = RedisFleet.in(directory)
                 .security(SECURITY)
                 .redis("min-replicas-to-write 1", "min-replicas-max-lag 2")
                 .redis(redisLines)
                 .start();
         Path output = directory.resolve("haproxy.cfg");
-        edge = new Edge(HaproxyVersion.V2_6, output);
+        edge = new Edge(version, output);
         sidecar = new Sidecar(directory);
         try {
             sidecar.write("password", PASSWORD)
@@ -46,10 +50,22 @@ final class RedisSite implements AutoCloseable {
             sidecar.start();
             edge.start();
             awaitWriteTo(redis(1));
+            awaitSentinels(sidecar);
         } catch (RuntimeException | AssertionError failed) {
             close();
             throw failed;
         }
+    }
+
+    /** A majority is enough for an offer, but any Sentinel may lead the next failover. */
+    static void awaitSentinels(Sidecar sidecar) {
+        await().atMost(Sidecar.TIMEOUT)
+                .until(() -> sidecar.get("/metrics")
+                                .body()
+                                .lines()
+                                .filter(line -> line.matches("outrider_sentinel_up\\{.* 1(\\.0)?"))
+                                .count()
+                        == 3);
     }
 
     /** Writes services.yaml with that key. */
@@ -73,7 +89,7 @@ final class RedisSite implements AutoCloseable {
 
     /** A session through HAProxy. */
     RespClient connect() throws IOException {
-        return RespClient.to(port, SECURITY, false);
+        return RedisWriters.connect(port);
     }
 
     /** Writes through HAProxy. Returns the port of the Redis that took the write, its refusal, or {@code cut}. */

@@ -49,6 +49,7 @@ public enum ManualSection {
     PASSWORD("docs/security.md", "Basic auth", "yaml console"),
     LOGIN_SERVER("docs/security.md", "Forward auth", "yaml yaml console"),
     STOLEN_NODE("docs/security.md", "If a node is stolen", "sh sh"),
+    REDIS_BEHIND_HAPROXY("docs/own-proxies.md", "Redis behind your HAProxy", "haproxy yaml sh"),
     SIDECAR_FOLDER("docs/own-proxies.md", "The sidecar's folder", "sh"),
     OWN_TRAEFIK_FIRST("docs/own-proxies.md", "Set up the first host", "sh"),
     OWN_TRAEFIK_OTHERS("docs/own-proxies.md", "Add the other hosts", "sh text"),

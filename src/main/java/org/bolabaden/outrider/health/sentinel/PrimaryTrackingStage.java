@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.FirstListedState;
+import org.bolabaden.outrider.health.sentinel.decision.Precaution;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
@@ -68,6 +70,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final PrimaryTracker tracker;
     private final PeriodicWorker worker;
     private final SentinelMetrics metrics;
+    private final Handovers handovers;
     private final Map<ServiceName, Deadline> quietFrom = new ConcurrentHashMap<>();
     private final Object moving = new Object();
     // Only the stage's thread uses the warnings.
@@ -76,6 +79,8 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private final FailoverRiskDiagnostics failovers = new FailoverRiskDiagnostics();
     private volatile List<SinglePrimaryService> trackedServices = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
+    private volatile Map<ServiceName, Primary> primaries = Map.of();
+    private volatile boolean dryRun;
     private final OutboundAddressPolicy addresses;
     private final Runnable whenChanged;
 
@@ -125,6 +130,12 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 STOP_TIMEOUT,
                 this::iterate,
                 bug -> events.emit(Event.error("primaries_fault").reason(String.valueOf(bug))));
+        this.handovers = new Handovers(connector, events, worker::wake);
+    }
+
+    /** Keeps the stage from pausing or demoting a primary. Call it before the first configuration. */
+    public void onlyObserve() {
+        dryRun = true;
     }
 
     private PrimaryStateFile read() {
@@ -159,6 +170,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     void follow(List<SinglePrimaryService> services) {
         trackedServices = List.copyOf(services);
         tracker.follow(trackedServices, clock.instant());
+        handovers.follow(dryRun ? List.of() : trackedServices);
         publish();
         worker.wake();
     }
@@ -206,7 +218,10 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         tracker.accept(message).ifPresent(step -> {
             PrimaryEvents.seen(step).forEach(events::emit);
             PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(message.service(), SentinelMetrics.ABANDONED));
-            if (step.matters()) {
+            Optional<Precaution> hold = handovers.advance(message.service(), tracker::snapshot);
+            if (step.matters()
+                    || !hold.equals(Optional.ofNullable(primaries.get(message.service()))
+                            .flatMap(Primary::hold))) {
                 worker.endRest();
                 worker.wake();
             }
@@ -222,7 +237,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
 
     /** Returns the primary in force for each service that has one. */
     public Map<ServiceName, Primary> primaries() {
-        return inForce.primaries();
+        return primaries;
     }
 
     /** The backends that may have the sessions of a service with one primary. */
@@ -303,14 +318,19 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
             if (old.isEmpty()) {
                 return Optional.empty();
             }
-            return new PrimarySwitchover(
-                            connector,
-                            tracked.get(),
-                            old.get(),
-                            () -> offeredAt(tracked.get(), any -> true),
-                            events,
-                            unsafe)
-                    .run(forced);
+            handovers.setMovedByCommand(service, true);
+            try {
+                return new PrimarySwitchover(
+                                connector,
+                                tracked.get(),
+                                old.get(),
+                                () -> offeredAt(tracked.get(), any -> true),
+                                events,
+                                unsafe)
+                        .run(forced);
+            } finally {
+                handovers.setMovedByCommand(service, false);
+            }
         }
     }
 
@@ -365,12 +385,19 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         if (isAtRest()) {
             worker.mayRest();
         }
-        return inForce.urgent().isEmpty() ? TimerCoalescer.pause(CALM) : URGENT;
+        return urgent().isEmpty() ? TimerCoalescer.pause(CALM) : URGENT;
+    }
+
+    /** Returns the services whose primary may change soon, or whose sessions are held. */
+    private Set<ServiceName> urgent() {
+        Set<ServiceName> urgent = new HashSet<>(inForce.urgent());
+        primaries.forEach((service, primary) -> primary.hold().ifPresent(_ -> urgent.add(service)));
+        return urgent;
     }
 
     /** Returns true if responses keep all timeouts running, and no warning waits for its time. */
     private boolean isAtRest() {
-        return inForce.urgent().isEmpty()
+        return urgent().isEmpty()
                 && warnings.isEmpty()
                 && failovers.isEmpty()
                 && primaries().values().stream().allMatch(Primary.Offered.class::isInstance)
@@ -383,12 +410,14 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         synchronized (publishing) {
             PrimaryTracker.Snapshot next = tracker.snapshot();
             PrimaryTracker.Snapshot before = inForce;
+            Map<ServiceName, Primary> earlier = primaries;
             inForce = next;
+            primaries = handovers.primaries(next);
             next.since(before).forEach(this::report);
-            if (!before.primaries().equals(next.primaries())) {
+            if (!earlier.equals(primaries)) {
                 whenChanged.run();
             }
-            configure(new Polling(trackedServices, next.urgent(), next.offered()));
+            configure(new Polling(trackedServices, urgent(), next.offered()));
             PrimaryStateFile saved = next.toStateFile();
             if (!saved.equals(written)) {
                 disk.submit(() -> write(saved));

@@ -131,6 +131,7 @@ public final class EventNames {
             "primary_not_followed",
             "primary_not_persistent",
             "primary_offered",
+            "primary_paused",
             "primary_restarted",
             "primary_switched",
             "primary_unknown",

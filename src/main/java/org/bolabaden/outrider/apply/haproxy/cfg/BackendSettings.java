@@ -21,6 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
  * @param balance the algorithm of the last {@code balance} line
  * @param ignoresSrvWeights whether all its servers have {@code resolve-opts ignore-weight}
  * @param countedBy the sample fetch by which a rule anywhere in the file depends on which of its servers are up
+ * @param mayFindPrimary whether a check or a rule of the backend may tell a primary from its replicas
  * @param complete false if HAProxy may run the backend with lines that were not seen
  */
 public record BackendSettings(
@@ -28,10 +29,16 @@ public record BackendSettings(
         Optional<String> balance,
         boolean ignoresSrvWeights,
         Optional<String> countedBy,
+        boolean mayFindPrimary,
         boolean complete) {
+
     /** The settings of a backend that no readable file has. */
     public static final BackendSettings UNREAD =
-            new BackendSettings(List.of(), Optional.empty(), false, Optional.empty(), false);
+            new BackendSettings(List.of(), Optional.empty(), false, Optional.empty(), true, false);
+
+    // Every Redis passes a check that connects, logs in or sends PING.
+    private static final Pattern MAY_FIND_PRIMARY = Pattern.compile(
+            "(?s)(use-server|external-check|option (?!tcp-check|redis-check)\\S*(chk|check)|tcp-check expect (?!r?string \\S*(PONG|OK)\\S*$))(\\b|\\W).*");
 
     // A rule that only asks whether any server is left is not matched, since the last server is HAProxy's to take out.
     private static final Pattern COUNTING =
@@ -101,6 +108,8 @@ public record BackendSettings(
                         .map(line -> line.word(1).replaceFirst("\\(.*", "")),
                 ignoresSrvWeights(seen),
                 countedBy,
+                seen.stream()
+                        .anyMatch(line -> MAY_FIND_PRIMARY.matcher(line.text()).matches()),
                 complete && seen.size() == lines.size());
     }
 

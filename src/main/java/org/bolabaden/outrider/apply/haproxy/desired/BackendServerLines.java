@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
 import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 
 /**
  * The servers that a haproxy.cfg gives one backend. Pure.
@@ -93,7 +94,7 @@ public record BackendServerLines(List<Line> servers, List<String> defaults, bool
                 all.addAll(words.subList(options, words.size()));
                 if (options == 1) {
                     defaults = all;
-                } else {
+                } else if (!words.get(1).equals(ServerRef.WAITING)) {
                     servers.add(new Line(words.get(1), words.get(options - 1), all));
                 }
             }

@@ -120,6 +120,25 @@ public record DesiredState(List<Pool> pools) {
                     new ServerStateChangeOptions(Order.SERVE_AS_IF_UP, false, false, options.leftToHaproxy()));
         }
 
+        /** Returns true for a primary that gets no new sessions during its failover. */
+        public boolean isHeld() {
+            return is(Order.HOLD_NEW) || is(Order.HOLD_ALL);
+        }
+
+        Server ordered(Order order) {
+            return new Server(
+                    ref,
+                    backend,
+                    admin,
+                    weight,
+                    address,
+                    port,
+                    initialWeight,
+                    backup,
+                    followed,
+                    ServerStateChangeOptions.of(order));
+        }
+
         Server leftToHaproxy() {
             ServerStateChangeOptions left =
                     new ServerStateChangeOptions(options.order(), options.keptIfLast(), options.passedOver(), true);
@@ -212,16 +231,18 @@ public record DesiredState(List<Pool> pools) {
                     && !service.options().shared();
             String edge = AuxiliaryBackendNames.edge(backend);
             boolean followed = service.service().isFollowed();
+            boolean ofUser = userFiles.servesAlone(serversByBackend.getOrDefault(backend, List.of()));
+            PrimaryOrders orders = new PrimaryOrders(followed || ofUser, actual, checks, userFiles);
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
                             || mapping.servers().containsKey(server.backend().id()))
                     .map(server ->
                             server(server, ref(server.backend(), backend, edge), hasLocal, service.singlePrimary()))
+                    .map(orders::of)
                     .toList();
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
             leftOver.addAll(surplus.getOrDefault(edge, List.of()));
             Map<ServerRef, Found> found = found(service);
-            boolean ofUser = userFiles.servesAlone(serversByBackend.getOrDefault(backend, List.of()));
             if (followed) {
                 leftOver.clear();
             } else if (ofUser) {

@@ -67,6 +67,7 @@ public final class DesiredStateCalculator {
                         backups,
                         overrides,
                         checks.asking(),
+                        checks.connecting(),
                         userFiles),
                 () -> DesiredState.of(plan, mapping, state, backups::contains, overrides, checks, userFiles));
     }

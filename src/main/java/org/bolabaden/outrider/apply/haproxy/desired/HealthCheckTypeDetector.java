@@ -58,6 +58,11 @@ public final class HealthCheckTypeDetector {
         return new HashSet<>(asking);
     }
 
+    /** Returns the backends in which a check has been seen to only connect. */
+    Set<String> connecting() {
+        return new HashSet<>(connecting);
+    }
+
     /** Returns true if HAProxy's check of the server only connects, so that a passed check of ours proves as much. */
     public boolean onlyConnect(ServerState server) {
         String backend = server.ref().backend();

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
  * The pools in which at most one server may have sessions, in HAProxy's terms. Pure.
@@ -29,15 +31,19 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
      *
      * @param endpoints the registry's name for each of its servers
      * @param offered the servers that may have sessions: those that are ready, or those that drain while none is
+     * @param held the offered server if it gets no new sessions during a failover
+     * @param unjudged the servers that keep the sessions which HAProxy's own check gives them
      * @param removed in a backend of the user's files, the only unlisted servers that are Outrider's
      */
     public record Pool(
             ServiceName service,
             Map<String, String> endpoints,
             Set<String> offered,
+            Set<String> held,
+            Set<String> unjudged,
             Optional<List<ServerRef>> removed) {
         public Pool(ServiceName service, Map<String, String> endpoints, Set<String> offered) {
-            this(service, endpoints, offered, Optional.empty());
+            this(service, endpoints, offered, Set.of(), Set.of(), Optional.empty());
         }
 
         public Pool {
@@ -76,21 +82,26 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
                     Map<String, String> endpoints = new HashMap<>();
                     servers.forEach(server -> endpoints.put(
                             server.ref().server(), server.backend().endpoint().toString()));
-                    Set<String> ready = servers.stream()
-                            .map(DesiredState.Server::ref)
-                            .filter(offered::contains)
-                            .map(ServerRef::server)
-                            .collect(Collectors.toSet());
+
                     pools.put(
                             backend,
                             new Pool(
                                     servers.getFirst().backend().service(),
                                     endpoints,
-                                    ready,
+                                    names(servers, server -> offered.contains(server.ref())),
+                                    names(servers, server -> server.is(Order.HOLD_NEW)),
+                                    names(servers, server -> server.options().leftToHaproxy()),
                                     pool.handWritten() && userFiles.has(backend)
                                             ? Optional.of(pool.surplus())
                                             : Optional.empty()));
                 });
+    }
+
+    private static Set<String> names(List<DesiredState.Server> servers, Predicate<DesiredState.Server> test) {
+        return servers.stream()
+                .filter(test)
+                .map(server -> server.ref().server())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the servers of a single-primary pool that may have sessions. */
@@ -101,7 +112,7 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
 
     private static Set<ServerRef> in(Admin admin, List<DesiredState.Server> servers) {
         return servers.stream()
-                .filter(server -> server.admin() == admin)
+                .filter(server -> server.admin() == admin || server.is(Order.HOLD_NEW))
                 .map(DesiredState.Server::ref)
                 .collect(Collectors.toCollection(HashSet::new));
     }
@@ -120,7 +131,10 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
     /** Whether that server must be without sessions. */
     public boolean stale(ServerRef server) {
         Pool pool = pools.get(server.backend());
-        return pool != null && pool.governs(server.server()) && !pool.offered().contains(server.server());
+        return pool != null
+                && pool.governs(server.server())
+                && !pool.offered().contains(server.server())
+                && !pool.unjudged().contains(server.server());
     }
 
     /** Returns the servers that were allowed sessions in {@code before} and no longer are, such as a former primary. */

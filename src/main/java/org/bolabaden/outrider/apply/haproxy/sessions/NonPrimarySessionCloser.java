@@ -191,7 +191,11 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
 
     private SessionShutdownSchedule.Search search(SinglePrimaryBackends pools) {
         CurrentWorkerSessions.@Nullable Found found = inCurrent(pools);
-        OldWorkerClient.Found others = old.cut(this::stale, found == null ? 0 : found.pid(), found != null);
+        OldWorkerClient.Found others = old.cut(
+                // An old worker never learns of a new primary, so nobody should wait there.
+                server -> stale(server) || server.server().equals(ServerRef.WAITING),
+                found == null ? 0 : found.pid(),
+                found != null);
         return new SessionShutdownSchedule.Search(
                 found == null ? Map.of() : found.sessions(), others.sessions(), found != null && others.whole());
     }

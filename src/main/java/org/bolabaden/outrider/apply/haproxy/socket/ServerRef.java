@@ -16,6 +16,12 @@ public record ServerRef(String backend, String server) {
     private static final int MAX = 300;
     private static final String SYMBOLS = "_.:-";
 
+    /**
+     * The name of a {@code backup} server that refuses every connection. While a backend has no primary, its clients
+     * retry there. Outrider neither checks nor changes it.
+     */
+    public static final String WAITING = "outrider:wait";
+
     public ServerRef {
         requireName(backend);
         requireName(server);

@@ -184,7 +184,7 @@ public record ServerState(
         return (checkBits & 4) != 0;
     }
 
-    /** Parses the response to {@code show servers state}, for all backends or for one. */
+    /** Parses the response to {@code show servers state}, for all backends or for one, without {@link ServerRef#WAITING}. */
     public static List<ServerState> parse(String response) throws UnreadableReplyException {
         return parse(response.lines().toList());
     }
@@ -206,7 +206,8 @@ public record ServerState(
                 "srv_admin_state",
                 "srv_uweight");
         while (row.next()) {
-            if (ServerRef.isName(row.text("be_name")) && ServerRef.isName(row.text("srv_name"))) {
+            String name = row.text("srv_name");
+            if (ServerRef.isName(row.text("be_name")) && ServerRef.isName(name) && !name.equals(ServerRef.WAITING)) {
                 servers.add(of(row, addresses.computeIfAbsent(row.text("srv_addr"), HostName::literal)));
             }
         }

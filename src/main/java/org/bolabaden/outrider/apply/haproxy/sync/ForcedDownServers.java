@@ -30,7 +30,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  *
  * <p>That cannot hold a server with {@code rise 1}, or one that tracks another. In an ordinary pool such a server then
  * gets at most the sessions that HAProxy alone would give it. Beside a primary it must get none, so it is drained for
- * as long as HAProxy has it up.
+ * as long as HAProxy has it up, or is in maintenance for as long as it may call itself a primary.
  *
  * <p>No check ends such a drain, a weight of 0, or the hold of a server without a check. {@link #handBack()} has the
  * commands for these, which an orderly stop sends, and the {@link UndoOnExitCommands} after a kill. Confined to the
@@ -80,6 +80,12 @@ final class ForcedDownServers {
                             follow(server, state, pool.singlePrimary(), tracker);
                         }));
             }
+            pool.servers().stream()
+                    .filter(server -> server.isHeld()
+                            && (!pool.handWritten()
+                                    || server.admin() == Admin.DRAIN
+                                    || tracker.isRendered(server.ref())))
+                    .forEach(server -> handBack.add(new RuntimeApiCommand.SetState(server.ref(), Admin.READY)));
         }
     }
 
@@ -110,6 +116,8 @@ final class ForcedDownServers {
                     !singlePrimary && tracker.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && singlePrimary && change.admin() == Admin.DRAIN) {
             handBack.add(new RuntimeApiCommand.SetState(ref, Admin.READY));
+        } else if (out && singlePrimary && change.admin() == Admin.MAINT && endsWithUs(server, now, tracker)) {
+            HandWrittenBackendCommandPlanner.comeIn(ref, handBack);
         } else if (server.options().leftToHaproxy() && now.checkEnabled()) {
             tracker.setDown(ref, false);
         } else if (change.down()) {
@@ -129,6 +137,22 @@ final class ForcedDownServers {
         if (change.weight().equals(Optional.of(0)) && now.weight() == 0) {
             handBack.add(new RuntimeApiCommand.SetFullWeight(ref, true));
         }
+    }
+
+    private static boolean endsWithUs(DesiredState.Server server, ServerState now, OutriderOverrideTracker tracker) {
+        return (server.is(Order.FENCE_RIVAL) || server.is(Order.HOLD_ALL))
+                && !now.disabledInFile()
+                && !tracker.isRendered(now.ref());
+    }
+
+    /** Notes the checks beside a primary that bring a server back by one pass, which no renewal comes before. */
+    void observe(DesiredState desired, ActualState actual) {
+        desired.pools().stream()
+                .filter(pool -> pool.singlePrimary() && pool.handWritten())
+                .flatMap(pool -> pool.servers().stream())
+                .map(DesiredState.Server::ref)
+                .filter(ref -> Stream.ofNullable(actual.serverStats().get(ref)).anyMatch(row -> row.rise() == 1))
+                .forEach(quick::add);
     }
 
     boolean any() {

@@ -109,7 +109,12 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         if (!keepsOperatorsMark(server)) {
             resumeChecks(now, out);
         }
-        if (server.admin() == Admin.DRAIN || server.is(Order.KEEP_DRAINED) || needsDrain(now)) {
+        if (needsMaintenance(server, now)) {
+            if (now.admin() != Admin.MAINT
+                    && (now.admin() == Admin.READY || constraints.tracker().mayMakeReady(now))) {
+                out.add(new SetState(now.ref(), Admin.MAINT));
+            }
+        } else if (server.admin() == Admin.DRAIN || server.is(Order.KEEP_DRAINED) || needsDrain(server, now)) {
             if (now.admin() == Admin.READY) {
                 out.add(new SetState(now.ref(), Admin.DRAIN));
             }
@@ -126,8 +131,17 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         }
     }
 
-    private boolean needsDrain(ServerState now) {
+    /** A drain would not do for a rival that cannot be held down, since {@code use-server} leads to a drained server. */
+    private boolean needsMaintenance(Server server, ServerState now) {
         return singlePrimary
+                && (server.is(Order.OMIT)
+                        || ((server.is(Order.FENCE_RIVAL) || server.is(Order.HOLD_ALL))
+                                && constraints.cannotHold().test(now.ref())));
+    }
+
+    private boolean needsDrain(Server server, ServerState now) {
+        return singlePrimary
+                && !server.options().leftToHaproxy()
                 && now.operational() != 0
                 && constraints.cannotHold().test(now.ref());
     }

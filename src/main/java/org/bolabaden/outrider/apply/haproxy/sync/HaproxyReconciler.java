@@ -139,6 +139,7 @@ final class HaproxyReconciler {
             timings = new HaproxyCheckTimings(tracker.userFiles());
         }
         checks.observe(now);
+
         removed.read(now, ticker.nanos());
         if (before == null) {
             inherit(now);
@@ -337,6 +338,7 @@ final class HaproxyReconciler {
     private List<RuntimeApiCommand> todo(Plan plan, DesiredState desired, ActualState state) {
         long now = ticker.nanos();
         tracker.inherit(desired, state);
+        holds.observe(desired, state);
         removed.setDesired(desired, now);
         ServerChangeConstraints constraints = new ServerChangeConstraints(
                 sender.fixedWeights(),

@@ -81,7 +81,9 @@ public final class PrimarySwitchDetector {
 
     /** In a hand-written backend, the servers beside the primary are down instead of in maintenance. */
     private static boolean isReady(ServerState server, Pool pool) {
-        return server.admin() == Admin.READY
+        return (server.admin() == Admin.READY
+                        || (server.admin() == Admin.DRAIN
+                                && pool.held().contains(server.ref().server())))
                 && (server.operational() != 0
                         || pool.offered().contains(server.ref().server()));
     }

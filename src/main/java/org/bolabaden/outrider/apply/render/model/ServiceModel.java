@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param directHost the host name under which this node answers for its own backends alone,
  *     {@code bolabaden.node1.bolabaden.org}; empty: no local backend, or the name belongs to another service
  * @param primary whether it has one primary at the most, which alone is ready
+ * @param sentinel whether Sentinels name that primary
  * @param localFirst whether a backend runs on this node: it serves while healthy, peers are the fallback; never true
  *     for a service with a primary
  * @param check how its backends are checked
@@ -40,6 +41,7 @@ public record ServiceModel(
         @Nullable CacheModel cache,
         String directHost,
         boolean primary,
+        boolean sentinel,
         boolean localFirst,
         CheckModel check,
         TlsModel tls,
@@ -53,6 +55,7 @@ public record ServiceModel(
     // A client waits this long for a silent server before HAProxy tries another.
     private static final long USUAL_CONNECT_MILLIS = 500;
     private static final long MAX_CONNECT_MILLIS = 3_000;
+    private static final long MAX_WAIT_MILLIS = 10_000;
 
     public ServiceModel {
         aliases = List.copyOf(aliases);
@@ -145,6 +148,19 @@ public record ServiceModel(
         return Math.clamp(check.timeoutMillis(), USUAL_CONNECT_MILLIS, MAX_CONNECT_MILLIS);
     }
 
+    /**
+     * How long a connection waits for its primary before the next attempt. Outrider offers no primary that takes longer
+     * for a round trip.
+     */
+    public long retryMillis() {
+        return servers.stream().anyMatch(ServerModel::tls) ? USUAL_CONNECT_MILLIS : USUAL_CONNECT_MILLIS / 2;
+    }
+
+    /** How many such attempts a connection makes. */
+    public long retries() {
+        return MAX_WAIT_MILLIS / retryMillis();
+    }
+
     /** The TLS server name for all of the service's https servers; empty if each uses the host of its own URL. */
     public String tlsName() {
         return servers.stream()
@@ -215,6 +231,7 @@ public record ServiceModel(
                 cache,
                 directHost,
                 primary,
+                sentinel,
                 localFirst,
                 check,
                 tls,

@@ -254,6 +254,7 @@ public final class TemplateModelBuilder {
                         .orElse(null),
                 directHost,
                 primary,
+                service.sentinel().isPresent(),
                 localFirst,
                 check(plan),
                 new TlsModel(service.backends().stream()

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Notices that this node is cut off together with the primary, before the other nodes can elect a new one. Pure.
  *
- * <p>It takes two signs. No replica acknowledges the primary's writes, and the majority of the Sentinels is silent.
- * Either sign alone takes nothing out: without replicas no other server can be promoted, and while a replica
- * acknowledges, the writes are safe.
+ * <p>It takes two signs. The primary and the replicas that acknowledge its writes are no majority, and the majority of
+ * the Sentinels is silent. Either sign alone takes nothing out: Sentinels that answer would tell of a failover, and a
+ * primary that reaches most hosts is not on the smaller side of a cut.
  *
  * <p>Sentinels with {@code down-after-milliseconds 2000} promote a replica 2.3 s after a cut at the earliest. When an
  * acknowledgement is overdue, the Sentinels are asked at once and have {@link #RESPONSE_TIMEOUT} to answer. That ends
@@ -86,7 +86,15 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
         return new PartitionState(ReplicaAcks.NONE, sentinels, healthy, cut);
     }
 
-    PartitionState after(SentinelObservation observation, FailoverInput input) {
+    /**
+     * Returns how many replicas make a majority with the primary. Sentinels on hosts without a Redis count too, as far
+     * as there are replicas to stand for them.
+     */
+    static int neededReplicas(int servers, int sentinels) {
+        return Math.clamp(Math.max(servers, sentinels) / 2, 1, Math.max(1, servers - 1));
+    }
+
+    PartitionState after(SentinelObservation observation, FailoverInput input, int servers) {
         if (observation instanceof SentinelObservation.Viewed viewed) {
             return new PartitionState(acks, sentinels.after(viewed, input.quorum()), healthy, cut);
         }
@@ -94,19 +102,23 @@ record PartitionState(ReplicaAcks acks, LastQuorumContact sentinels, boolean hea
                         && input.lastDecision().is(answered.redis())
                         && answered.role() instanceof RedisRole.Master master
                         && !answered.asked().isAfter(answered.at())
-                ? master.offsets().map(seen -> after(seen, answered.asked())).orElse(this)
+                ? master.offsets()
+                        .map(seen -> after(
+                                seen, neededReplicas(servers, input.quorum().size()), answered.asked()))
+                        .orElse(this)
                 : this;
     }
 
-    private PartitionState after(RedisRole.Offsets offsets, Instant asked) {
-        ReplicaAcks next = acks.after(offsets, asked);
+    private PartitionState after(RedisRole.Offsets offsets, int needed, Instant asked) {
+        ReplicaAcks next = acks.after(offsets, needed, asked);
         boolean silent = !asked.isBefore(sentinels.last().plus(LONG_TIMEOUT));
         boolean stillHealthy = next.acknowledged() > acks.acknowledged() ? !silent : healthy;
         if (cut.isPresent()) {
-            // The cut ends only when a replica has acknowledged all writes up to the time it was noticed. An older
+            // The cut ends only when enough replicas have acknowledged all writes up to the time it was noticed. An
+            // older
             // acknowledgement, which can arrive when the network returns, proves nothing.
             Cut present = new Cut(cut.get().since(), Math.min(cut.get().written(), offsets.written()));
-            boolean over = offsets.acknowledged() >= present.written();
+            boolean over = next.acknowledged() >= present.written();
             return new PartitionState(next, sentinels, false, over ? Optional.empty() : Optional.of(present));
         }
         boolean together = stillHealthy

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -10,6 +12,16 @@ import org.bolabaden.outrider.health.sentinel.replies.Epoch;
 public sealed interface Primary {
     /** Explains the state of the primary in one line for operators. */
     String reason();
+
+    /** Returns the backends that need more than being in or out. */
+    default Map<BackendId, Precaution> precautions() {
+        return Map.of();
+    }
+
+    /** Returns the precaution for the offered primary itself. */
+    default Optional<Precaution> hold() {
+        return offered().map(precautions()::get);
+    }
 
     /** The backend that is offered; empty: none is. */
     default Optional<BackendId> offered() {
@@ -34,7 +46,25 @@ public sealed interface Primary {
      * @param epoch the epoch of the failover or configuration that made it primary; empty without Sentinels
      * @param proof the evidence that it is the primary
      */
-    record Offered(BackendId backend, Instant since, Optional<Epoch> epoch, String proof) implements Primary {
+    record Offered(
+            BackendId backend,
+            Instant since,
+            Optional<Epoch> epoch,
+            String proof,
+            Map<BackendId, Precaution> precautions)
+            implements Primary {
+
+        public Offered(BackendId backend, Instant since, Optional<Epoch> epoch, String proof) {
+            this(backend, since, epoch, proof, Map.of());
+        }
+
+        /** Returns a copy with this precaution for the primary itself. */
+        public Offered held(Precaution hold) {
+            Map<BackendId, Precaution> all = new HashMap<>(precautions);
+            all.put(backend, hold);
+            return new Offered(backend, since, epoch, proof, Map.copyOf(all));
+        }
+
         @Override
         public String reason() {
             return proof;
@@ -46,7 +76,12 @@ public sealed interface Primary {
      *
      * @param since when the last primary was withdrawn
      */
-    record Withheld(Instant since, String reason) implements Primary {}
+    record Withheld(Instant since, String reason, Map<BackendId, Precaution> precautions) implements Primary {
+
+        public Withheld(Instant since, String reason) {
+            this(since, reason, Map.of());
+        }
+    }
 
     /** The backends stay the pool that they were, until the operator says which one has the data. */
     record Pooled(String reason) implements Primary {}

@@ -2,15 +2,18 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 
 /**
- * Tells from a primary's responses to {@code ROLE} for how long no replica has acknowledged its writes. Replicas
+ * Tells from a primary's responses to {@code ROLE} for how long too few replicas have acknowledged its writes. Replicas
  * acknowledge once a second. All times are those of requests that were answered, so a pause of this process counts for
  * nothing. Pure.
  *
- * @param acknowledged the highest offset that a replica has acknowledged; -1: the primary has no replica
+ * @param acknowledged the highest offset that enough replicas have acknowledged; -1: the primary has too few
+ * @param ahead when each higher offset was first seen
  * @param waitingSince since when writes have waited without any acknowledgement; empty: none waits
  * @param overdueSince since when the next acknowledgement has been due; empty: it is not
  * @param overdueResponses how many further responses have shown that
@@ -18,11 +21,12 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
  */
 record ReplicaAcks(
         long acknowledged,
+        Map<Long, Instant> ahead,
         Optional<Instant> waitingSince,
         Optional<Instant> overdueSince,
         int overdueResponses,
         Instant asked) {
-    static final ReplicaAcks NONE = new ReplicaAcks(-1, Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
+    static final ReplicaAcks NONE = new ReplicaAcks(-1, Map.of(), Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
 
     // After this wait, the replicas' next acknowledgement counts as overdue. They acknowledge once a second and the
     // primary is polled every 200 ms, so the fifth poll normally shows it.
@@ -35,16 +39,31 @@ record ReplicaAcks(
     // so the count begins anew.
     private static final Duration PAUSE = Duration.ofMillis(700);
 
-    ReplicaAcks after(RedisRole.Offsets offsets, Instant at) {
-        if (offsets.acknowledged() >= offsets.written()) {
-            return new ReplicaAcks(offsets.acknowledged(), Optional.empty(), Optional.empty(), 0, at);
+    /**
+     * Takes the next response.
+     *
+     * @param needed how many replicas are enough
+     */
+    ReplicaAcks after(RedisRole.Offsets offsets, int needed, Instant at) {
+        long reached = offsets.acknowledgedBy(needed);
+        Map<Long, Instant> higher = new HashMap<>();
+        for (long offset : offsets.acknowledged()) {
+            if (offset > reached) {
+                higher.put(offset, ahead.getOrDefault(offset, at));
+            }
         }
-        if (offsets.acknowledged() > acknowledged || waitingSince.isEmpty()) {
-            return new ReplicaAcks(offsets.acknowledged(), Optional.of(at), Optional.empty(), 0, at);
+        if (reached >= offsets.written()) {
+            return new ReplicaAcks(reached, higher, Optional.empty(), Optional.empty(), 0, at);
+        }
+        if (reached > acknowledged || waitingSince.isEmpty()) {
+            // When a near replica overtakes one that is cut off, the latter's last acknowledgement is no news.
+            Instant since = waitingSince.isEmpty() ? at : ahead.getOrDefault(reached, at);
+            return new ReplicaAcks(reached, higher, Optional.of(since), Optional.empty(), 0, at);
         }
         boolean due = !at.isBefore(waitingSince.get().plus(DUE));
         return new ReplicaAcks(
-                offsets.acknowledged(),
+                reached,
+                higher,
                 waitingSince,
                 overdueSince.isEmpty() && due ? Optional.of(at) : overdueSince,
                 overdueSince.isPresent() && at.isBefore(asked.plus(PAUSE)) ? Math.min(overdueResponses + 1, ENOUGH) : 0,

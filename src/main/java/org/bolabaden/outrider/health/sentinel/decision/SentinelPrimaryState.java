@@ -118,14 +118,14 @@ public record SentinelPrimaryState(
             return new Primary.Withheld(majorityAt, "isolated since " + majorityAt + ": " + decision.reason());
         }
         if (lastDecision.primary().isEmpty()) {
-            return new Primary.Withheld(lastDecision.since(), lastDecision.proof());
+            return new Primary.Withheld(lastDecision.since(), lastDecision.proof(), precautions());
         }
         if (partition.cut().isPresent()) {
             return new Primary.Withheld(
                     partition.cut().get().since(),
                     "this node seems isolated together with the primary "
                             + lastDecision.primary().get()
-                            + ": no replica acknowledges its writes, and no majority of the sentinels answers");
+                            + ": too few replicas acknowledge its writes, and no majority of the sentinels answers");
         }
         BackendId backend = tracked.listed().get(lastDecision.primary().get());
         return backend == null
@@ -133,7 +133,19 @@ public record SentinelPrimaryState(
                         lastDecision.since(),
                         lastDecision.primary().get() + " is the primary, but not a backend of the service")
                 : new Primary.Offered(
-                        backend, lastDecision.since(), Optional.of(lastDecision.epoch()), lastDecision.proof());
+                        backend,
+                        lastDecision.since(),
+                        Optional.of(lastDecision.epoch()),
+                        lastDecision.proof(),
+                        precautions());
+    }
+
+    private Map<BackendId, Precaution> precautions() {
+        return OtherServers.precautions(input(reports), tracked.listed());
+    }
+
+    FailoverInput input() {
+        return input(reports);
     }
 
     @Override
@@ -205,8 +217,8 @@ public record SentinelPrimaryState(
         }
         boolean resumed = input.roles().listening().equals(now);
         PartitionState before = resumed ? partition.resumed(now) : partition;
-        PartitionState nextPartition =
-                (expectsChange(input) ? before.withLongTimeout() : before).after(observation, input);
+        PartitionState nextPartition = (expectsChange(input) ? before.withLongTimeout() : before)
+                .after(observation, input, tracked.listed().size());
         if (nextPartition.cut().isEmpty() && !PartitionState.isPossible(input, tracked.ownHosts())) {
             return nextPartition.withoutAcks();
         }

@@ -49,6 +49,13 @@ public record PrimaryInfo(
         return limits.goodReplicas().filter(good -> good < needed).isPresent();
     }
 
+    /** Returns how many replicas it needs to take a write; empty while it has not said. */
+    public Optional<Integer> neededReplicas() {
+        return minReplicas
+                .map(setting -> setting.set() ? setting.toWrite() : 0)
+                .or(() -> info.map(_ -> limits.goodReplicas().isPresent() ? 1 : 0));
+    }
+
     /** Returns this info with another spelling of the replicas' addresses. */
     public PrimaryInfo spelled(UnaryOperator<Endpoint> spelling) {
         return new PrimaryInfo(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.health.sentinel.replies;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -22,9 +24,20 @@ public sealed interface RedisRole {
     /**
      * How far a primary's replication has come, in bytes.
      *
-     * @param acknowledged the offset of the replica that is furthest; -1 if no replica is connected
+     * @param acknowledged the offsets of the connected replicas, the furthest first
      */
-    record Offsets(long written, long acknowledged) {}
+    record Offsets(long written, List<Long> acknowledged) {
+
+        public Offsets {
+            acknowledged =
+                    acknowledged.stream().sorted(Comparator.reverseOrder()).toList();
+        }
+
+        /** Returns the offset that this many replicas have reached; -1 if fewer are connected. */
+        public long acknowledgedBy(int replicas) {
+            return replicas > acknowledged.size() ? -1 : acknowledged.get(replicas - 1);
+        }
+    }
 
     /**
      * The server is a replica.

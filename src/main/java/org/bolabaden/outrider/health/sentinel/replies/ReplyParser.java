@@ -49,12 +49,32 @@ public final class ReplyParser {
      */
     public static Optional<SentinelMasterReply> master(Map<String, String> fields, List<String> address) {
         boolean leads = fields.getOrDefault("flags", "").contains("failover_in_progress");
-        Optional<Endpoint> named = leads && address.size() == 2
-                ? SentinelEventParser.endpoint(address.getFirst(), address.getLast())
-                : Optional.empty();
+        Optional<Endpoint> named = leads ? address(address) : Optional.empty();
         return named.or(() -> address(fields))
                 .flatMap(where -> SentinelEventParser.epoch(fields.getOrDefault("config-epoch", ""))
-                        .map(epoch -> new SentinelMasterReply(where, epoch, flags(fields.getOrDefault("flags", "")))));
+                        .map(epoch -> new SentinelMasterReply(where, epoch, flags(fields, where))));
+    }
+
+    private static Set<Flag> flags(Map<String, String> fields, Endpoint named) {
+        String words = fields.getOrDefault("flags", "");
+        Set<Flag> flags = flags(words);
+        // The two responses can be from before and after the promotion, and the new primary is not being replaced.
+        if (flags.contains(Flag.FAILOVER_IN_PROGRESS)
+                && isReplacing(words, fields.getOrDefault("failover-state", ""))
+                && address(fields).equals(Optional.of(named))) {
+            flags.add(Flag.REPLACING);
+        }
+        return flags;
+    }
+
+    /** Only a forced failover is sure to begin before its leader is elected. */
+    private static boolean isReplacing(String flags, String state) {
+        return !flags.contains("coordinated_failover")
+                && switch (state) {
+                    case "wait_start" -> flags.contains("force_failover");
+                    case "select_slave", "send_slaveof_noone", "wait_promotion" -> true;
+                    default -> false;
+                };
     }
 
     private static Set<Flag> flags(String words) {
@@ -89,6 +109,11 @@ public final class ReplyParser {
     public static long number(Map<String, String> fields, String name) {
         String value = fields.getOrDefault(name, "");
         return isNumber(value) ? Long.parseLong(value) : 0;
+    }
+
+    /** Parses the response to {@code SENTINEL GET-MASTER-ADDR-BY-NAME}. */
+    public static Optional<Endpoint> address(List<String> words) {
+        return words.size() == 2 ? SentinelEventParser.endpoint(words.getFirst(), words.getLast()) : Optional.empty();
     }
 
     static Optional<Endpoint> address(Map<String, String> fields) {
@@ -128,10 +153,10 @@ public final class ReplyParser {
                         && parts.values().getLast() instanceof Reply.Several replicas)) {
             return role;
         }
-        long acknowledged = -1;
+        List<Long> acknowledged = new ArrayList<>();
         for (List<String> replica : replicas.lists()) {
             if (!replica.isEmpty() && isNumber(replica.getLast())) {
-                acknowledged = Math.max(acknowledged, Long.parseLong(replica.getLast()));
+                acknowledged.add(Long.parseLong(replica.getLast()));
             }
         }
         return Optional.of(

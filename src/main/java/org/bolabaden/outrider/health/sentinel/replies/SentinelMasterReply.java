@@ -22,7 +22,12 @@ public record SentinelMasterReply(Endpoint address, Epoch epoch, Set<Flag> flags
         /** Sentinel's flag {@code o_down}: a quorum considers the primary down. */
         OBJECTIVELY_DOWN,
         /** Sentinel's flag {@code failover_in_progress}: this Sentinel leads a failover. */
-        FAILOVER_IN_PROGRESS
+        FAILOVER_IN_PROGRESS,
+        /**
+         * This Sentinel is about to promote a replica, or waits for that, and has not stopped the primary's writes as
+         * Valkey's coordinated failover does.
+         */
+        REPLACING
     }
 
     /** Returns true if the Sentinel sees nothing wrong with the primary. */

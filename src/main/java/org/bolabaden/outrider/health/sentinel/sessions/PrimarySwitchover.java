@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.health.sentinel.sessions;
 
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -20,7 +18,6 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.redis.ConnectionError;
-import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -35,8 +32,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  *   <li>the old one is made its replica, and its clients are cut: what was held back fails unanswered.
  * </ol>
  *
- * <p>The sentinels cannot do the last step in time: their hello is a {@code PUBLISH}, which the pause holds back with
- * all that they send after it. A primary that cannot be paused is moved without the pause, with a warning. Blocks; one
+ * <p>A primary that cannot be paused is moved without the pause, with a warning. Blocks; one
  * instance for one move.
  */
 public final class PrimarySwitchover {
@@ -55,6 +51,7 @@ public final class PrimarySwitchover {
     private final SentinelConnector connector;
     private final SinglePrimaryService service;
     private final Endpoint old;
+    private final OldPrimary commands;
     private final Supplier<Optional<Endpoint>> offered;
     private final EventSink events;
     private final Consumer<String> unsafe;
@@ -76,6 +73,7 @@ public final class PrimarySwitchover {
         this.connector = connector;
         this.service = service;
         this.old = old;
+        this.commands = new OldPrimary(connector, service, old);
         this.offered = offered;
         this.events = events;
     }
@@ -106,7 +104,7 @@ public final class PrimarySwitchover {
         } finally {
             if (paused) {
                 // If this command fails, the pause runs out by itself.
-                tryAsk(old, "CLIENT", "UNPAUSE");
+                tryAwait(commands.resume());
             }
         }
     }
@@ -115,7 +113,7 @@ public final class PrimarySwitchover {
         List<Endpoint> replicas = new ArrayList<>();
         for (Endpoint server : service.listed().keySet()) {
             // A server that does not answer is skipped: it could not be proven to be the primary either.
-            if (!server.equals(old) && tryAsk(server, "ROLE").isPresent()) {
+            if (!server.equals(old) && role(server).isPresent()) {
                 replicas.add(server);
             }
         }
@@ -141,21 +139,17 @@ public final class PrimarySwitchover {
     /** Pauses writes and returns the primary's offset, or empty if the primary cannot be paused. */
     private OptionalLong pause() throws Failed, InterruptedException {
         try {
-            ask(old, pausing());
+            await(commands.pause(PAUSE));
         } catch (Failed refused) {
             warn("CLIENT PAUSE WRITE: " + refused.getMessage() + "; it needs Redis 6.2, and a user with +client|pause");
             return OptionalLong.empty();
         }
         paused = true;
-        OptionalLong offset = tryAsk(old, "ROLE").map(PrimarySwitchover::offset).orElse(OptionalLong.empty());
+        OptionalLong offset = role(old).map(PrimarySwitchover::offset).orElse(OptionalLong.empty());
         if (offset.isEmpty()) {
             throw new Failed("the primary " + old + " does not report its replication offset: try again");
         }
         return offset;
-    }
-
-    private static String[] pausing() {
-        return new String[] {"CLIENT", "PAUSE", Long.toString(PAUSE.toMillis()), "WRITE"};
     }
 
     private static OptionalLong offset(Reply role) {
@@ -178,7 +172,7 @@ public final class PrimarySwitchover {
     }
 
     private boolean hasReached(Endpoint replica, long offset) throws InterruptedException {
-        return tryAsk(replica, "ROLE")
+        return role(replica)
                 .filter(role -> ReplyParser.role(role.words()).orElse(null) instanceof RedisRole.Replica)
                 .filter(role -> offset(role).orElse(-1) >= offset)
                 .isPresent();
@@ -214,21 +208,13 @@ public final class PrimarySwitchover {
         if (!paused) {
             return;
         }
-        // Clear the flag so that no CLIENT UNPAUSE is sent if REPLICAOF fails. While the old primary is not a replica,
-        // it would acknowledge the paused writes, which would be lost.
+        // The demotion ends the pause if that is safe.
         paused = false;
-        try {
-            String host = use(next, connection -> Future.succeededFuture(connection.remoteAddress()));
-            ask(old, "REPLICAOF", host, Integer.toString(next.port()));
-            paused = true;
-            // A server without a configuration file refuses this command, which does no harm.
-            tryAsk(old, "CONFIG", "REWRITE");
-            ask(old, "CLIENT", "KILL", "TYPE", "normal");
-            ask(old, "CLIENT", "KILL", "TYPE", "pubsub");
-        } catch (Failed refused) {
-            warn("clients that are connected to " + old + " directly may go on writing there: " + refused.getMessage()
-                    + "; its user needs +replicaof and +client|kill");
-        }
+        tryAwait(commands.demote(next).whenComplete((_, failed) -> {
+            if (failed != null) {
+                warn(commands.notDemoted(failed));
+            }
+        }));
     }
 
     private void rest() throws InterruptedException {
@@ -238,7 +224,7 @@ public final class PrimarySwitchover {
 
     private void renewPause() throws InterruptedException {
         if (paused) {
-            tryAsk(old, pausing());
+            tryAwait(commands.pause(PAUSE));
         }
     }
 
@@ -251,21 +237,18 @@ public final class PrimarySwitchover {
                 .reason(warning));
     }
 
-    private Optional<Reply> tryAsk(Endpoint server, String... command) throws InterruptedException {
+    private Optional<Reply> role(Endpoint server) throws InterruptedException {
+        return tryAwait(connector.use(
+                RolePollingSessions.target(service.source(), server).orElseThrow(),
+                connection -> connection.ask(RESPONSE_TIMEOUT, "ROLE")));
+    }
+
+    private static <T> Optional<T> tryAwait(CompletionStage<T> response) throws InterruptedException {
         try {
-            return Optional.of(ask(server, command));
+            return Optional.ofNullable(await(response));
         } catch (Failed silent) {
             return Optional.empty();
         }
-    }
-
-    private Reply ask(Endpoint server, String... command) throws Failed, InterruptedException {
-        return use(server, connection -> connection.ask(RESPONSE_TIMEOUT, command));
-    }
-
-    private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {
-        return await(connector.use(
-                RolePollingSessions.target(service.source(), server).orElseThrow(), what));
     }
 
     private static <T> T await(CompletionStage<T> response) throws Failed, InterruptedException {

@@ -75,6 +75,10 @@ final class RolePollingSession {
         return target;
     }
 
+    Optional<RedisConnection> connection() {
+        return Optional.ofNullable(connection);
+    }
+
     /**
      * Sets how often the server is asked from now on.
      *

@@ -25,6 +25,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
+import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisErrorReplyException;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
@@ -266,6 +267,10 @@ final class RolePollingSessions {
                         Optional.empty(),
                         Optional.ofNullable(server.reason))));
         statuses.set(List.copyOf(all));
+    }
+
+    Optional<RedisConnection> connection(ConnectionTarget target) {
+        return Optional.ofNullable(servers.get(target)).flatMap(server -> server.session.connection());
     }
 
     /** Returns the state of the connection to each Redis server. Any thread may call it. */

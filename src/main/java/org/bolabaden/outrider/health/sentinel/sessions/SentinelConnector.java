@@ -137,6 +137,19 @@ public class SentinelConnector implements InboundConnector {
                 .compose(connection -> what.apply(connection).onComplete(done -> connection.close())));
     }
 
+    /** Runs the action on the connection by which the server is asked for its role, or on a new one if there is none. */
+    <T> CompletionStage<T> usePolled(ConnectionTarget target, Function<RedisConnection, Future<T>> what) {
+        return onLoop(all -> all.roles()
+                .connection(target)
+                .map(what)
+                .orElseGet(() -> Future.fromCompletionStage(use(target, what))));
+    }
+
+    /** Returns the address of that primary as the Sentinels spell it, which is the one that their replicas reach. */
+    CompletionStage<Endpoint> announced(ServiceName service, Endpoint primary) {
+        return onLoop(all -> all.sentinels().announced(service, primary));
+    }
+
     private <T> CompletionStage<T> onLoop(Function<Sessions, Future<T>> work) {
         Promise<T> done = Promise.promise();
         Sessions all = sessions;

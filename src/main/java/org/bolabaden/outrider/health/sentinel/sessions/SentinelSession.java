@@ -235,18 +235,12 @@ final class SentinelSession {
         });
     }
 
-    /**
-     * Makes the Sentinel begin a failover although the primary is up ({@code SENTINEL FAILOVER}).
-     *
-     * @return completes when the failover has begun; fails if the Sentinel is not connected or refuses
-     */
-    Future<Void> failover(String master) {
+    /** Sends a subcommand of {@code SENTINEL} about a master. Fails if the Sentinel is not connected or refuses. */
+    Future<Reply> send(String subcommand, String master) {
         RedisConnection connection = requests;
         return connection == null || id == null
                 ? Future.failedFuture("sentinel " + target.address() + " is not connected")
-                : connection
-                        .ask(RESPONSE_TIMEOUT, "SENTINEL", "FAILOVER", master)
-                        .mapEmpty();
+                : connection.ask(RESPONSE_TIMEOUT, "SENTINEL", subcommand, master);
     }
 
     /** Asks about every master now, or once more when the responses to the requests under way are in. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
@@ -20,6 +21,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedService;
+import org.bolabaden.outrider.health.sentinel.replies.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
@@ -369,14 +371,33 @@ final class SentinelSessions {
      * Asks the Sentinels in turn to fail over the service's master until one does; else fails with the last refusal.
      */
     Future<Void> failover(ServiceName service) {
+        return inTurn(
+                service,
+                (session, tracked) -> session.send("FAILOVER", tracked.master()).mapEmpty());
+    }
+
+    /** Asks the Sentinels in turn until one names that primary, and returns its spelling of the address. */
+    Future<Endpoint> announced(ServiceName service, Endpoint primary) {
+        return inTurn(
+                service,
+                (session, tracked) -> session.send("GET-MASTER-ADDR-BY-NAME", tracked.master())
+                        .compose(reply -> ReplyParser.address(reply.words())
+                                .filter(named -> resolver.canonical(
+                                                named, tracked.listed().keySet())
+                                        .equals(primary))
+                                .map(Future::succeededFuture)
+                                .orElseGet(() -> Future.failedFuture("no sentinel names " + primary))));
+    }
+
+    private <T> Future<T> inTurn(ServiceName service, BiFunction<SentinelSession, TrackedService, Future<T>> request) {
         TrackedService tracked = followed.get(service);
         if (tracked == null) {
             return Future.failedFuture("no sentinels are configured for " + service);
         }
-        Future<Void> done = Future.failedFuture("no sentinel of " + service + " is connected");
+        Future<T> done = Future.failedFuture("no sentinel of " + service + " is connected");
         for (SentinelEntry entry : entries.values()) {
             if (entry.up && entry.sequencers.containsKey(service)) {
-                done = done.recover(refused -> entry.session.failover(tracked.master()));
+                done = done.recover(refused -> request.apply(entry.session, tracked));
             }
         }
         return done;

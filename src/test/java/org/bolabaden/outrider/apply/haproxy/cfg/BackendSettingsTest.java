@@ -143,4 +143,22 @@ class BackendSettingsTest {
                     .contains(COOKIE);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            balance first                        | false
+            option redis-check                   | false
+            option tcp-check                     | false
+            tcp-check expect string +PONG        | false
+            tcp-check expect string +OK          | false
+            tcp-check expect string role:master  | true
+            tcp-check expect ! string role:slave | true
+            tcp-check expect binary 6d6173746572 | true
+            option httpchk GET /primary          | true
+            option external-check                | true
+            use-server a if { nbsrv(votes) ge 2 }| true
+            """)
+    void onlyChecksThatEveryRedisPassesAreKnownToFindNoPrimary(String line, boolean mayFind) {
+        assertThat(with(line).mayFindPrimary()).isEqualTo(mayFind);
+    }
 }

@@ -162,6 +162,7 @@ class OccupiedPortsTest {
                 "",
                 false,
                 false,
+                false,
                 new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
                 new TlsModel(""),
                 List.of(),

@@ -83,6 +83,7 @@ public final class TestModels {
                 "",
                 false,
                 false,
+                false,
                 new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
                 new TlsModel(""),
                 List.of(server),

@@ -52,7 +52,7 @@ class FirstListedStateTest {
     }
 
     private static RedisRole master(long offset) {
-        return new RedisRole.Master(Optional.of(new RedisRole.Offsets(offset, -1)));
+        return new RedisRole.Master(Optional.of(new RedisRole.Offsets(offset, List.of())));
     }
 
     private static RedisRole replicaOf(Endpoint master) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
 import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.OLD;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
@@ -43,7 +44,10 @@ class PartitionStateTest {
 
     private void answer() {
         scene.answers(
-                OLD, new RedisRole.Master(Optional.of(new RedisRole.Offsets(written, acknowledged))), scene.now());
+                OLD,
+                new RedisRole.Master(Optional.of(
+                        new RedisRole.Offsets(written, acknowledged < 0 ? List.of() : List.of(acknowledged)))),
+                scene.now());
     }
 
     @ParameterizedTest

@@ -11,6 +11,8 @@ import net.jqwik.api.constraints.Size;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply.Flag;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What sentinels and servers answer, as it is understood. */
 class ReplyParserTest {
@@ -114,5 +116,25 @@ class ReplyParserTest {
         Map<String, String> named = new HashMap<>(master("master", "1"));
         named.put("ip", info);
         ReplyParser.master(named, address);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            failover_in_progress,force_failover       | wait_start     | 7001 | true
+            failover_in_progress,o_down               | wait_start     | 7001 | false
+            failover_in_progress                      | select_slave   | 7001 | true
+            failover_in_progress,force_failover       | wait_promotion | 7002 | false
+            failover_in_progress,force_failover       | reconf_slaves  | 7001 | false
+            failover_in_progress,coordinated_failover | wait_promotion | 7001 | false
+            """)
+    void aSentinelReplacesThePrimaryFromItsElectionToThePromotionUnlessItCoordinates(
+            String flags, String state, String named, boolean replacing) {
+        Map<String, String> fields =
+                Map.of("ip", "10.0.0.1", "port", "7001", "config-epoch", "1", "flags", flags, "failover-state", state);
+
+        SentinelMasterReply reply =
+                ReplyParser.master(fields, List.of("10.0.0.1", named)).orElseThrow();
+
+        assertThat(reply.flags().contains(SentinelMasterReply.Flag.REPLACING)).isEqualTo(replacing);
     }
 }

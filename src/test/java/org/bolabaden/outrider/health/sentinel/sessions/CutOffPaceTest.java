@@ -125,7 +125,7 @@ class CutOffPaceTest {
                 if (urgent || scene.follower().needsCloseWatch() || now % 1_000 == 0) {
                     scene.answers(
                             OLD,
-                            new RedisRole.Master(Optional.of(new RedisRole.Offsets(now, acknowledged))),
+                            new RedisRole.Master(Optional.of(new RedisRole.Offsets(now, List.of(acknowledged)))),
                             scene.now());
                 }
             }
