@@ -42,7 +42,7 @@ def _start(stack: contextlib.ExitStack, lan: network.Lan, directory: str, build:
     for number, group in enumerate(farm.groups_of("tcp", addresses, BACKENDS)):
         backends = ", ".join(f"{{host: {server.host}, port: {server.port}}}" for server in group.servers)
         services += f"  {group.name}: {{port: {8000 + number}, check: {{type: http, path: /}}, backends: [{backends}]}}\n"
-    return Driven(stack, directory, lan, build.name, build.artefact, redis, build.command, services)
+    return Driven(stack, directory, lan, build.name, build, redis, services)
 
 
 def _table(pids: dict[str, int], window: int, say: Callable[[str], None]) -> str:

@@ -1,36 +1,41 @@
-"""A Redis primary, its replicas and the sentinels that watch them: real ones, on loopback or on the hosts of a network."""
+"""A Redis primary, its replicas and the sentinels that watch them: real ones, on the hosts of a network."""
 
 import os
 import signal
 import subprocess
+from collections.abc import Callable, Sequence
+from typing import Any
 
 from . import resp
-from .processes import await_that, free_port, stop
+from .processes import await_that, free_port
 
 MASTER = "redis-main"
 PATIENCE = 40.0
+
+# Turns a command into one that runs on a certain host.
+type Wrap = Callable[..., list[str]]
 
 
 class Server:
     """A Redis or a sentinel. The bench queries it over a UNIX socket, which works while its network is cut."""
 
-    def __init__(self, directory: str, address: str, port: int, wrap, sentinel: bool, lines: list[str]):
+    def __init__(self, directory: str, address: str, port: int, wrap: Wrap, sentinel: bool, lines: list[str]) -> None:
         os.makedirs(directory)
         self.directory, self.address, self.port = directory, address, port
         self.path = os.path.join(directory, "s")
         self.file = os.path.join(directory, "redis.conf")
+        self.log = os.path.join(directory, "log")
         self._command = wrap("redis-server", self.file, *(["--sentinel"] if sentinel else []))
         own = [f"bind {address}", "protected-mode no", f"port {port}", f"unixsocket {self.path}", f"dir {directory}"]
         with open(self.file, "w") as file:
             file.write("\n".join(own + lines) + "\n")
-        self.process: subprocess.Popen | None = None
         self.start()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.address}:{self.port}"
 
     def start(self) -> None:
-        with open(os.path.join(self.directory, "log"), "ab") as log:
+        with open(self.log, "ab") as log:
             self.process = subprocess.Popen(self._command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def await_answer(self) -> None:
@@ -38,14 +43,14 @@ class Server:
 
     def answers(self) -> bool:
         try:
-            return self.ask("PING") == "PONG"
-        except (OSError, resp.Refused):
+            return bool(self.ask("PING") == "PONG")
+        except OSError, resp.Refused:
             return False
 
     def connect(self, timeout: float = 5.0) -> resp.Connection:
         return resp.Connection.to(self.path, timeout)
 
-    def ask(self, *words: str, timeout: float = 5.0):
+    def ask(self, *words: str, timeout: float = 5.0) -> Any:
         with self.connect(timeout) as connection:
             return connection.ask(*words)
 
@@ -54,7 +59,7 @@ class Server:
         return dict(line.split(":", 1) for line in lines if ":" in line)
 
     def role(self) -> str:
-        return self.ask("ROLE")[0]
+        return str(self.ask("ROLE")[0])
 
     def master(self) -> dict[str, str]:
         """A sentinel's view."""
@@ -70,15 +75,19 @@ class Server:
         self.process.kill()
         self.process.wait(5)
 
-    def close(self) -> None:
-        if self.process is not None:
-            stop(self.process)
-
 
 class Fleet:
     """One Redis a host, and the sentinels shared out over the hosts in turn."""
 
-    def __init__(self, directory: str, hosts: list, sentinels: int = 3, down_after_ms: int = 1000, redis_lines=(), sentinel_lines=()):
+    def __init__(
+        self,
+        directory: str,
+        hosts: Sequence[tuple[str, Wrap]],
+        sentinels: int = 3,
+        down_after_ms: int = 1000,
+        redis_lines: Sequence[str] = (),
+        sentinel_lines: Sequence[str] = (),
+    ) -> None:
         """A host is a pair of its address and a function that wraps a command so that it runs there."""
         self.redis: list[Server] = []
         self.sentinels: list[Server] = []
@@ -90,18 +99,17 @@ class Fleet:
             self.close()
             raise
 
-    def _start(self, directory: str, hosts: list, sentinels: int, down_after_ms: int, redis_lines: list[str]) -> None:
+    def _start(self, directory: str, hosts: Sequence[tuple[str, Wrap]], sentinels: int, down_after_ms: int, redis_lines: list[str]) -> None:
         for number, (address, wrap) in enumerate(hosts, 1):
             lines = ['save ""', "appendonly no", "repl-diskless-sync-delay 0", *redis_lines]
             if self.redis:
                 lines.append(f"replicaof {self.redis[0].address} {self.redis[0].port}")
             self.redis.append(Server(f"{directory}/r{number}", address, free_port(), wrap, False, lines))
             self.redis[-1].await_answer()
-        await_that("replicas follow", lambda: all(self._follows(replica) for replica in self.redis[1:]), PATIENCE)
+        await_that("replicas follow", lambda: all(self._follows(replica) for replica in self.redis[1:]), PATIENCE, pause=0.1)
         first = self.redis[0]
         for number in range(sentinels):
-            # Assign from the last host backwards, so that the first host gets only one of five sentinels and is a minority.
-            address, wrap = hosts[-1 - number % len(hosts)]
+            address, wrap = hosts[number % len(hosts)]
             lines = [
                 f"sentinel monitor {MASTER} {first.address} {first.port} {self.majority}",
                 f"sentinel down-after-milliseconds {MASTER} {down_after_ms}",
@@ -118,7 +126,8 @@ class Fleet:
 
     def await_quiet(self) -> Server:
         """Returns the primary once all sentinels name it and know all servers, and all replicas follow it."""
-        return await_that("the fleet is quiet", self.quiet, 60)
+        primary: Server = await_that("the fleet is quiet", self.quiet, 60, pause=0.2)
+        return primary
 
     def quiet(self) -> Server | None:
         try:
@@ -133,7 +142,7 @@ class Fleet:
             others = [server for server in self.redis if server is not primary]
             good = primary.role() == "master" and all(self._follows_that(server, primary) for server in others)
             return primary if good else None
-        except (OSError, resp.Refused):
+        except OSError, resp.Refused:
             return None
 
     @staticmethod
@@ -150,17 +159,4 @@ class Fleet:
 
     def close(self) -> None:
         for server in [*self.sentinels, *self.redis]:
-            server.thaw() if server.process and server.process.poll() is None else None
-            if server.process is not None:
-                server.process.kill()
-                server.process.wait(5)
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, *_):
-        self.close()
-
-
-def on_loopback(count: int = 3) -> list:
-    return [("127.0.0.1", lambda *command: list(command)) for _ in range(count)]
+            server.kill()

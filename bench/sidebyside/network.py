@@ -86,6 +86,7 @@ class Lan:
     def __init__(self, *hosts: str):
         self._hosts = hosts
         self._prefix = f"{PREFIX}l{next(_stars)}"
+        self._has_island = False
         self._made: list[str] = []
 
     def __enter__(self):
@@ -134,6 +135,13 @@ class Lan:
 
     def plug(self, host: str) -> None:
         _run("ip", "-n", self.name(self.SWITCH), "link", "set", host, "master", self.SWITCH)
+
+    def split_off(self, hosts: list[str]) -> None:
+        """Moves the hosts to a second switch, where they reach only each other until they are plugged in again."""
+        commands = [] if self._has_island else ["link add island up type bridge"]
+        commands += [f"link set {host} master island" for host in hosts]
+        subprocess.run(["ip", "-n", self.name(self.SWITCH), "-batch", "-"], input="\n".join(commands), text=True, check=True)
+        self._has_island = True
 
     def cut_open(self, host: str) -> tuple[str, str]:
         """Cuts the host's cable, and returns its two ends: interfaces of SWITCH, between which a relay can pass the frames."""

@@ -1,6 +1,7 @@
 """The Redis protocol, as much of it as talking to a Redis or a sentinel one command at a time takes."""
 
 import socket
+from typing import Any, Self
 
 
 class Refused(Exception):
@@ -10,12 +11,12 @@ class Refused(Exception):
 class Connection:
     """One connection; waits for each answer. Raises OSError when it is closed, cut or late."""
 
-    def __init__(self, connected: socket.socket):
+    def __init__(self, connected: socket.socket) -> None:
         self.socket = connected
         self._buffer = b""
 
     @classmethod
-    def to(cls, path: str, timeout: float = 5.0):
+    def to(cls, path: str, timeout: float = 5.0) -> Self:
         """Over the server's UNIX socket: it can be asked whatever its network does."""
         connected = socket.socket(socket.AF_UNIX)
         connected.settimeout(timeout)
@@ -26,7 +27,7 @@ class Connection:
             raise
         return cls(connected)
 
-    def ask(self, *words: str):
+    def ask(self, *words: str) -> Any:
         """The answer: str, int, None or a list of those."""
         self.send(*words)
         return self.read()
@@ -34,7 +35,7 @@ class Connection:
     def send(self, *words: str) -> None:
         self.socket.sendall(encoded(*words))
 
-    def read(self):
+    def read(self) -> Any:
         line = self.line()
         kind, rest = line[:1], line[1:]
         if kind == "+":
@@ -72,10 +73,10 @@ class Connection:
     def close(self) -> None:
         self.socket.close()
 
-    def __enter__(self):
+    def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, *_: object) -> None:
         self.close()
 
 
@@ -83,6 +84,6 @@ def encoded(*words: str) -> bytes:
     return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word.encode()), word.encode()) for word in words)
 
 
-def pairs(answer) -> dict[str, str]:
+def pairs(answer: Any) -> dict[str, str]:
     """What SENTINEL MASTER answers, as a mapping."""
-    return dict(answer) if isinstance(answer, dict) else dict(zip(answer[::2], answer[1::2]))
+    return dict(answer) if isinstance(answer, dict) else dict(zip(answer[::2], answer[1::2], strict=True))

@@ -1,0 +1,74 @@
+"""Sums up a subject's trials, and judges them by the goals of a failover through Outrider."""
+
+import statistics
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from .failoverfaults import CUT_3, CUT_5, KILL, PLANNED, RELOAD, Fault
+from .failoversite import OWN_MODE, PLAIN
+from .failoverwriter import Tally
+
+THIS, EARLIER = "through Outrider", "through Outrider, earlier build"
+# The longest pause that was measured with 0.7.0. It is the limit if no earlier build runs beside this one.
+KNOWN_PAUSE = 3.4
+# A pause varies by a second with the Sentinels' heartbeat, so two medians of 20 trials differ by this much by chance.
+CHANCE = 0.25
+
+
+@dataclass(frozen=True)
+class Summary:
+    # One figure for each trial.
+    lost: list[int]
+    pauses: list[float]
+    # One figure for each connection in each trial.
+    errors: list[int]
+    twice: int
+
+
+def summary(trials: list[list[Tally]]) -> Summary:
+    """Errors and pauses leave out the clients that were cut off. A trial's pause is that of its slowest client."""
+    return Summary(
+        lost=[sum(tally.lost for tally in trial) for trial in trials],
+        pauses=[max(tally.pause for tally in trial if not tally.cut_off) for trial in trials],
+        errors=[tally.errors for trial in trials for tally in trial if not tally.cut_off],
+        twice=sum(tally.twice for trial in trials for tally in trial),
+    )
+
+
+@dataclass(frozen=True)
+class Verdict:
+    goal: str
+    measured: str
+    met: bool
+
+
+def judge(fault: Fault, subjects: dict[str, Summary]) -> Iterator[Verdict]:
+    if not (this := subjects.get(THIS)):
+        return
+    if fault in (PLANNED, RELOAD):
+        lossless = this.lost.count(0)
+        yield Verdict("no write lost in 19 of 20 trials", f"{lossless} of {len(this.lost)}", 20 * lossless >= 19 * len(this.lost))
+    if fault is KILL:
+        yield Verdict("at most 1 error for each connection", f"at worst {max(this.errors)}", max(this.errors) <= 1)
+        yield _judge_pause(statistics.median(this.pauses), subjects.get(EARLIER))
+    if fault in (CUT_3, CUT_5) and PLAIN in subjects:
+        own, plain = statistics.mean(this.lost), statistics.mean(subjects[PLAIN].lost)
+        yield Verdict("at most a third of the plain clients' lost writes", f"{own:.1f} against {plain:.1f} a trial", 3 * own <= plain)
+
+
+def _judge_pause(median: float, earlier: Summary | None) -> Verdict:
+    if not earlier:
+        return Verdict(f"a median pause of at most {KNOWN_PAUSE} s", f"{median:.2f} s", median <= KNOWN_PAUSE)
+    before = statistics.median(earlier.pauses)
+    return Verdict(
+        f"a median pause within {CHANCE} s of the earlier build's, or shorter", f"{median:.2f} against {before:.2f} s", median <= before + CHANCE
+    )
+
+
+def judge_libraries(subjects: dict[str, Summary]) -> Iterator[Verdict]:
+    for subject, this in subjects.items():
+        library, _, way = subject.partition(", ")
+        if way == THIS and (without := subjects.get(f"{library}, {OWN_MODE}")):
+            yield Verdict(
+                f"{library} applies no more writes twice than without Outrider", f"{this.twice} against {without.twice}", this.twice <= without.twice
+            )
