@@ -156,6 +156,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
 
     @Override
     public void configure(Configuration running) {
+        connector.setDryRun(running.settings().haproxy().observed());
         follow(running.registry().services().values().stream()
                 .flatMap(service -> SinglePrimaryService.of(service).stream())
                 .toList());

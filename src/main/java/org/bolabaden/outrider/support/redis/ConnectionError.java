@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {
     private static final int MAX_MESSAGE = 200;
-    private static final String REFUSED = "refused: ";
+    static final String REFUSED = "refused: ";
+    static final String UNREADABLE_PASSWORD = "password file ";
     private static final String REFUSED_LOGIN = "authentication failed";
 
     private ConnectionError() {}

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,9 +96,16 @@ public record RedisConnector(
 
     private Future<Optional<String>> password(ConnectionTarget target) {
         return target.login()
-                .map(login -> files.executeBlocking(
-                        () -> Optional.of(SecretFile.line(login.passwordFile(), MAX_PASSWORD)), false))
+                .map(login -> files.executeBlocking(() -> Optional.of(read(login)), false))
                 .orElse(Future.succeededFuture(Optional.empty()));
+    }
+
+    private static String read(LoginCredentials login) throws IOException {
+        try {
+            return SecretFile.line(login.passwordFile(), MAX_PASSWORD);
+        } catch (IOException unusable) {
+            throw new IOException(ConnectionError.UNREADABLE_PASSWORD + ConnectionError.why(unusable), unusable);
+        }
     }
 
     private Future<RedisConnection> login(

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,43 @@ class FailoverRiskDiagnosticsTest {
 
             replica.thaw();
             awaitCauses(following);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void missingRightsAreCausesUntilTheyAreGrantedAndNothingIsPaused() throws Exception {
+        RedisSecurity security = RedisSecurity.users(PASSWORD, PASSWORD);
+        Optional<LoginCredentials> login = Optional.of(new LoginCredentials(
+                Optional.of("outrider"), Files.writeString(directory.resolve("password"), PASSWORD)));
+        try (RedisFleet fleet = RedisFleet.in(directory).security(security).start()) {
+            SentinelProcess deaf = fleet.sentinels().get(1);
+            SentinelProcess secretive = fleet.sentinels().get(2);
+            fleet.primary().ask("ACL", "SETUSER", "outrider", "-client|pause");
+            deaf.ask("ACL", "SETUSER", "outrider", "resetchannels");
+            secretive.ask("ACL", "SETUSER", "outrider", "-sentinel|sentinels");
+            try (FollowingStage following = FollowingStage.of(
+                    directory,
+                    FollowingStage.watch(
+                            fleet, fleet.redis(), fleet.sentinels(), login, login, HealthCheckTlsSettings.OFF))) {
+                awaitCauses(
+                        following,
+                        "may not pause the writes of the Redis at "
+                                + fleet.primary().endpoint(),
+                        "lacks a right");
+                assertThat(following.stage().causes(Instant.now()).getLast().title())
+                        .contains(deaf.endpoint(), secretive.endpoint());
+
+                fleet.primary().ask("ACL", "SETUSER", "outrider", "+client|pause");
+                deaf.ask("ACL", "SETUSER", "outrider", "allchannels");
+                secretive.ask("ACL", "SETUSER", "outrider", "+sentinel|sentinels");
+
+                await().atMost(Duration.ofSeconds(75))
+                        .until(() -> following.stage().causes(Instant.now()).isEmpty());
+                assertThat(fleet.primary().info("commandstats").get("cmdstat_client|pause"))
+                        .matches("calls=(\\d+),.*,failed_calls=\\1");
+                assertThat(following.told("sentinel_lost")).isEmpty();
+            }
         }
     }
 

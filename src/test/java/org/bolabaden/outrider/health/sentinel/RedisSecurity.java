@@ -106,8 +106,9 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
             lines.add("requirepass " + password);
             lines.add("masterauth " + password);
             login.user()
-                    .ifPresent(user -> lines.add(
-                            "user %s on >%s +ping +role +info +config|get".formatted(user, login.password())));
+                    .ifPresent(user ->
+                            lines.add("user %s on >%s +ping +role +info +config|get +client|pause +client|unpause"
+                                    .formatted(user, login.password())));
         });
         return lines;
     }

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.redis.AccessDenial;
 
 /**
  * What is known about the servers and Sentinels on which the next failover of one service depends. Immutable and pure.
@@ -84,10 +85,24 @@ public record FailoverReadiness(
         return primaryInfo.replicas();
     }
 
-    /** Returns the risks, those of the Sentinels first. */
+    Optional<RedisConnectionStatus> primaryStatus() {
+        return servers.stream()
+                .filter(server -> primary.equals(Optional.of(server.address())))
+                .findFirst();
+    }
+
+    /** Returns true if the server refuses the password that the primary accepts. */
+    boolean hasOtherPasswordThanPrimary(RedisConnectionStatus server) {
+        return server.isDenied(AccessDenial.WRONG_PASSWORD)
+                && primaryStatus()
+                        .filter(status -> !status.isDenied(AccessDenial.WRONG_PASSWORD))
+                        .isPresent();
+    }
+
+    /** Returns the risks: Outrider's own access, then the Sentinels, then the Redis servers. */
     List<FailoverRisk> risks() {
         return Stream.concat(
-                        new SentinelRisks(this).all(),
+                        Stream.concat(new AccessRisks(this).all(), new SentinelRisks(this).all()),
                         primary.stream()
                                 .flatMap(at -> Stream.concat(
                                         new ReplicaRisks(this, at).all(), WriteRefusalDiagnosis.of(this, at).stream())))

@@ -9,7 +9,6 @@ import org.bolabaden.outrider.health.sentinel.replies.RedisRole;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelReplicaReply;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.redis.ConnectionError;
 
 /** Finds what keeps the replicas of a healthy primary from taking its place. Pure. */
 record ReplicaRisks(FailoverReadiness readiness, Endpoint primary) {
@@ -19,21 +18,27 @@ record ReplicaRisks(FailoverReadiness readiness, Endpoint primary) {
     private static final Duration INFO_ROUNDS = Duration.ofSeconds(20);
 
     Stream<FailoverRisk> all() {
+        List<FailoverRisk> ofServers = readiness.servers().stream()
+                .filter(server -> !server.address().equals(primary))
+                .flatMap(server -> ofServer(server).stream())
+                .toList();
+        // The risk of a server that is down gives way to its backend's cause, and that of a copy comes late.
+        boolean explained = ofServers.stream()
+                .anyMatch(risk -> risk.backend().isEmpty() && !risk.timeout().equals(MAX_COPY));
         return Stream.concat(
-                readiness.servers().stream()
-                        .filter(server -> !server.address().equals(primary))
-                        .flatMap(server -> ofServer(server).stream()),
-                withoutPriority().stream());
+                ofServers.stream(),
+                withoutPriority()
+                        .or(() -> explained ? Optional.empty() : MissingReplicaDiagnosis.of(readiness, primary))
+                        .stream());
     }
 
     private Optional<FailoverRisk> ofServer(RedisConnectionStatus server) {
         Endpoint at = server.address();
+        if (readiness.hasOtherPasswordThanPrimary(server)) {
+            return Optional.of(otherPassword(at));
+        }
         return switch (readiness.roles().get(at)) {
-            case null ->
-                server.reason()
-                        .filter(ConnectionError::isRefusedLogin)
-                        .map(_ -> otherPassword(at))
-                        .or(() -> silent(server));
+            case null -> server.denial().isPresent() ? Optional.empty() : silent(server);
             case RedisRole.Master _ ->
                 Optional.of(noReplica(at, "it has the role master, and so does the primary " + primary));
             case RedisRole.Replica replica

@@ -14,7 +14,6 @@ import org.bolabaden.outrider.health.sentinel.replies.SentinelMasterReply;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFailoverReadiness;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.redis.ConnectionError;
 
 /** Finds what keeps the Sentinels of a service from replacing its primary. Pure. */
 final class SentinelRisks {
@@ -53,17 +52,22 @@ final class SentinelRisks {
                                 explained ? Stream.empty() : new StalledFailoverDiagnosis(readiness).risk().stream()));
     }
 
+    /** A Sentinel that denies Outrider access still votes, and is one of the {@link AccessRisks}. */
     private Stream<FailoverRisk> missing() {
-        List<RedisConnectionStatus> missing = readiness.sentinels().stream()
+        List<RedisConnectionStatus> unheard = readiness.sentinels().stream()
                 .filter(connection -> readiness.tracked().sentinels().contains(connection.address()))
                 .filter(connection -> !working.containsKey(connection.address()))
                 .toList();
-        int all = working.size() + missing.size();
-        if (!missing.isEmpty() && working.size() <= all / 2) {
+        List<RedisConnectionStatus> missing = unheard.stream()
+                .filter(connection -> connection.up() || connection.denial().isEmpty())
+                .toList();
+        int all = working.size() + unheard.size();
+        int voting = all - missing.size();
+        if (!missing.isEmpty() && voting <= all / 2) {
             return Stream.of(new FailoverRisk(
                     MAJORITY,
                     "the Sentinels of " + readiness.tracked().service() + " have no majority",
-                    working.size() + " of " + all + " work; "
+                    voting + " of " + all + " work; "
                             + missing.stream().map(SentinelRisks::reason).collect(Collectors.joining("; ")),
                     remedy(missing.getFirst())));
         }
@@ -87,11 +91,8 @@ final class SentinelRisks {
             return "Use the same master name in the 'sentinel monitor' line of the Sentinel at " + sentinel.address()
                     + " and for 'master' in services.yaml.";
         }
-        return sentinel.reason().filter(ConnectionError::isRefusedLogin).isPresent()
-                ? "Give the Sentinel at " + sentinel.address()
-                        + " the password that services.yaml names for the Sentinels."
-                : "Start the Sentinel at " + sentinel.address()
-                        + ". If it runs, look at its 'bind' and at that host's firewall.";
+        return "Start the Sentinel at " + sentinel.address()
+                + ". If it runs, look at its 'bind' and at that host's firewall.";
     }
 
     /**
@@ -102,7 +103,9 @@ final class SentinelRisks {
         List<RedisConnectionStatus> there = readiness.servers().stream()
                 .filter(server -> server.address().host().equals(host))
                 .toList();
-        return !there.isEmpty() && there.stream().noneMatch(RedisConnectionStatus::up);
+        return !there.isEmpty()
+                && there.stream()
+                        .noneMatch(server -> server.up() || server.denial().isPresent());
     }
 
     private Stream<FailoverRisk> sharedIds() {

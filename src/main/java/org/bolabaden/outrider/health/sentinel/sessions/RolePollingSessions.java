@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -43,6 +44,7 @@ final class RolePollingSessions {
     private final HostResolver resolver;
     private final SentinelObservationBuffer buffer;
     private final InstantSource clock;
+    private final BooleanSupplier dryRun;
     private final Map<ConnectionTarget, Server> servers = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
     private final ObservableValue<List<RedisConnectionStatus>> statuses = new ObservableValue<>(List.of());
@@ -52,6 +54,8 @@ final class RolePollingSessions {
     private static final class Server {
         private final RolePollingSession session;
         private final Map<ServiceName, SinglePrimaryService> services = new HashMap<>();
+        private final RedisAccessProbe access = new RedisAccessProbe();
+        private Optional<String> denied = Optional.empty();
         private Instant since;
         private boolean up;
         private @Nullable String reason;
@@ -84,7 +88,12 @@ final class RolePollingSessions {
     }
 
     RolePollingSessions(
-            RedisConnector connector, HostResolver resolver, SentinelObservationBuffer buffer, InstantSource clock) {
+            RedisConnector connector,
+            HostResolver resolver,
+            SentinelObservationBuffer buffer,
+            InstantSource clock,
+            BooleanSupplier dryRun) {
+        this.dryRun = dryRun;
         this.connector = connector;
         this.resolver = resolver;
         this.buffer = buffer;
@@ -177,9 +186,26 @@ final class RolePollingSessions {
             });
             if (!server.up) {
                 confirmRedis(server);
+                server.access.reset();
                 setStatus(server, true, null);
             }
+            probeAccess(server);
         });
+    }
+
+    private void probeAccess(Server server) {
+        if (!dryRun.getAsBoolean()
+                && server.services.values().stream()
+                        .anyMatch(service -> service.source() instanceof PrimaryDetectionMethod.Sentinels)) {
+            server.access.runIfDue(connector, server.session.target(), denied -> {
+                if (!denied.equals(server.denied)) {
+                    server.denied = denied;
+                    // The remedy depends on whether the other servers have changed too.
+                    servers.values().stream().filter(other -> other != server).forEach(other -> other.access.reset());
+                    publishStatus();
+                }
+            });
+        }
     }
 
     /** One Redis server shows that the other backends of its services are Redis servers too. */
@@ -265,7 +291,8 @@ final class RolePollingSessions {
                         server.up,
                         server.since,
                         Optional.empty(),
-                        Optional.ofNullable(server.reason))));
+                        Optional.ofNullable(server.reason),
+                        server.denied)));
         statuses.set(List.copyOf(all));
     }
 

@@ -61,6 +61,7 @@ public class SentinelConnector implements InboundConnector {
     private final WorkerExecutor nameWorkers;
     private final WorkerExecutor fileWorkers;
     private volatile @Nullable Sessions sessions;
+    private volatile boolean dryRun;
 
     private record Sessions(RedisConnector connector, SentinelSessions sentinels, RolePollingSessions roles) {}
 
@@ -96,7 +97,12 @@ public class SentinelConnector implements InboundConnector {
         sessions = new Sessions(
                 connector,
                 new SentinelSessions(connector, resolver, buffer, clock, events),
-                new RolePollingSessions(connector, resolver, buffer, clock));
+                new RolePollingSessions(connector, resolver, buffer, clock, () -> dryRun));
+    }
+
+    /** Sets whether this is a dry run, in which Redis gets no command that could change it. */
+    public void setDryRun(boolean on) {
+        dryRun = on;
     }
 
     /**

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class SentinelSession {
     static final Duration CALM = Duration.ofSeconds(1);
     static final Duration URGENT = Duration.ofMillis(200);
+    private static final String SUBSCRIBE = "PSUBSCRIBE";
     private static final Duration THOROUGH_EVERY = Duration.ofSeconds(5);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
@@ -73,7 +74,7 @@ final class SentinelSession {
     private boolean asking;
     private boolean askAgain;
     private boolean tilt;
-    private boolean subscriptionRefused;
+    private final RefusedCommands refused = new RefusedCommands();
     private long ticker;
     private Deadline nextRequest = Deadline.now();
     private Deadline nextPing = Deadline.now();
@@ -93,6 +94,11 @@ final class SentinelSession {
     /** Returns the Sentinel's id, or empty while it is not connected. */
     Optional<SentinelId> id() {
         return Optional.ofNullable(id);
+    }
+
+    /** Returns why the Sentinel refuses a command that Outrider needs, although it answers others. */
+    Optional<String> denied() {
+        return refused.first();
     }
 
     /**
@@ -157,8 +163,11 @@ final class SentinelSession {
         }
         id = new SentinelId(name);
         nextPing = Deadline.after(THOROUGH_EVERY.minus(URGENT));
-        subscribed
-                .ask(RESPONSE_TIMEOUT, "PSUBSCRIBE", "*")
+        subscribe(own, subscribed);
+    }
+
+    private void subscribe(int own, RedisConnection subscribed) {
+        noted(own, SUBSCRIBE, subscribed.ask(RESPONSE_TIMEOUT, SUBSCRIBE, "*"))
                 .onSuccess(response -> subscribed(own))
                 .onFailure(fault -> notSubscribed(own, fault));
     }
@@ -166,21 +175,28 @@ final class SentinelSession {
     private void subscribed(int own) {
         if (own == generation) {
             tilt = false;
-            subscriptionRefused = false;
             ask();
         }
     }
 
     /** Handles a failed subscription. If the login lacks the permission, the Sentinel is still asked every second. */
     private void notSubscribed(int own, Throwable fault) {
-        if (!(fault instanceof RedisErrorReplyException refused)
-                || !refused.code().equals("NOPERM")) {
+        if (!(fault instanceof RedisErrorReplyException refusal)
+                || !refusal.code().equals("NOPERM")) {
             lost(own, fault);
         } else if (own == generation) {
-            subscriptionRefused = true;
-            listener.notSubscribed(this, String.valueOf(refused.getMessage()));
+            listener.notSubscribed(this, String.valueOf(refusal.getMessage()));
             ask();
         }
+    }
+
+    /** Records whether the Sentinel refuses a command without which the session goes on. */
+    private Future<Reply> noted(int own, String command, Future<Reply> response) {
+        return response.andThen(done -> {
+            if (own == generation && refused.note(command, done)) {
+                listener.publishStatus();
+            }
+        });
     }
 
     private void heard(int own, List<String> message) {
@@ -215,13 +231,17 @@ final class SentinelSession {
         boolean thorough = nextPing.hasPassed();
         if (thorough) {
             nextPing = Deadline.after(THOROUGH_EVERY.minus(URGENT));
-            ping(generation, subscribed);
+            if (refused.isWorthRetrying(SUBSCRIBE)) {
+                subscribe(generation, subscribed);
+            } else {
+                ping(generation, subscribed);
+            }
         }
         if (nextRequest.hasPassed()) {
             ask(thorough
                     || !urgent.isEmpty()
                     || tilt
-                    || subscriptionRefused
+                    || refused.includes(SUBSCRIBE)
                     || !othersByMaster.keySet().containsAll(masters));
         }
     }
@@ -263,8 +283,8 @@ final class SentinelSession {
         int own = generation;
         List<Future<?>> responses = new ArrayList<>();
         if (thorough) {
-            responses.add(
-                    connection.ask(RESPONSE_TIMEOUT, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
+            responses.add(noted(own, "INFO", connection.ask(RESPONSE_TIMEOUT, "INFO", "sentinel"))
+                    .onSuccess(info -> informed(own, info.text())));
         }
         masters.forEach(
                 master -> responses.add(thorough ? ask(own, connection, master) : askBriefly(own, connection, master)));
@@ -291,22 +311,26 @@ final class SentinelSession {
 
     private Future<?> ask(int own, RedisConnection connection, String master) {
         Future<Reply> view = connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "MASTER", master);
-        Future<Reply> address = connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
-        Future<Reply> others = connection.ask(RESPONSE_TIMEOUT, "SENTINEL", "SENTINELS", master);
+        Future<Reply> address = askAbout(own, connection, "GET-MASTER-ADDR-BY-NAME", master);
+        Future<Reply> others = askAbout(own, connection, "SENTINELS", master);
         return Future.join(view, address, others).onComplete(done -> {
             if (own != generation) {
                 return;
             }
             if (view.succeeded()) {
                 answered(own, connection, master, view.result(), known(address), known(others));
-            } else if (view.cause() instanceof RedisErrorReplyException refused
-                    && String.valueOf(refused.getMessage()).contains("No such master")) {
+            } else if (view.cause() instanceof RedisErrorReplyException refusal
+                    && String.valueOf(refusal.getMessage()).contains("No such master")) {
                 useful();
                 listener.unknown(this, master);
             } else {
                 lost(own, view.cause());
             }
         });
+    }
+
+    private Future<Reply> askAbout(int own, RedisConnection connection, String what, String master) {
+        return noted(own, "SENTINEL " + what, connection.ask(RESPONSE_TIMEOUT, "SENTINEL", what, master));
     }
 
     /**
@@ -403,6 +427,7 @@ final class SentinelSession {
         generation++;
         id = null;
         othersByMaster.clear();
+        refused.clear();
         asking = false;
         RedisConnection first = events;
         RedisConnection second = requests;

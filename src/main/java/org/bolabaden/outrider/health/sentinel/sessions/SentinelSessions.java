@@ -347,7 +347,7 @@ final class SentinelSessions {
         return services;
     }
 
-    private void publishStatus() {
+    void publishStatus() {
         List<RedisConnectionStatus> all = new ArrayList<>();
         Map<ServiceName, Map<Endpoint, SentinelFailoverReadiness>> byService = new HashMap<>();
         entries.values().forEach(entry -> {
@@ -361,7 +361,8 @@ final class SentinelSessions {
                     entry.up,
                     entry.since,
                     entry.session.id(),
-                    wrong));
+                    wrong,
+                    entry.session.denied()));
         });
         statuses.set(List.copyOf(all));
         readiness.set(byService);

@@ -37,6 +37,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Three hosts with a Redis and a Sentinel each, as the installer sets them up, and one fault at a time. */
 class FailoverRisksTest {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
+    private static final String NOAUTH = "refused: NOAUTH Authentication required.";
+    private static final String WRONGPASS = "authentication failed (WRONGPASS)";
+    private static final String NOPERM = "refused: NOPERM this user has no permissions";
     private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
     private static final SentinelFailoverReadiness.Timers CALM =
             new SentinelFailoverReadiness.Timers(false, false, 2_000, 30_000);
@@ -45,6 +48,7 @@ class FailoverRisksTest {
     private final Map<Endpoint, SentinelFailoverReadiness> said = new HashMap<>();
     private final Map<Endpoint, RedisRole> roles = new HashMap<>();
     private final Map<Endpoint, String> silent = new HashMap<>();
+    private final Map<Endpoint, String> denied = new HashMap<>();
     private final Set<Endpoint> unpromotable = new HashSet<>();
     private final List<Endpoint> attached = new ArrayList<>();
     private final List<Endpoint> servers = new ArrayList<>();
@@ -112,7 +116,8 @@ class FailoverRisksTest {
                 !silent.containsKey(at),
                 START,
                 Optional.ofNullable(ids.get(at)),
-                Optional.ofNullable(silent.get(at)));
+                Optional.ofNullable(silent.get(at)),
+                Optional.ofNullable(denied.get(at)));
     }
 
     private FailoverReadiness readiness() {
@@ -414,6 +419,97 @@ class FailoverRisksTest {
         stops(redis(3), "authentication failed (WRONGPASS): check that the password file has the right password");
 
         assertOneRisk("10.8.0.3:6380 has a different password");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        NOAUTH + ",no password,add 'password-file: FILE' under tcp.redis-main.sentinel",
+        WRONGPASS + ",the wrong password,the file that 'password-file' names",
+        NOPERM + ",may not send ROLE,+role"
+    })
+    void redisServersThatDenyAccessAreOneRiskAlthoughNoPrimaryIsKnown(String reply, String title, String remedy) {
+        servers.forEach(server -> stops(server, reply));
+
+        assertOneRisk(title, "10.8.0.1:6380, 10.8.0.2:6380, 10.8.0.3:6380", remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        NOAUTH + ",no password,sentinel-password-file: FILE",
+        WRONGPASS + ",the wrong password,name its file in 'sentinel-password-file'",
+        NOPERM + ",lacks a right,+sentinel|master"
+    })
+    void sentinelsThatDenyAccessAreNotCalledStopped(String reply, String title, String remedy) {
+        ids.keySet().forEach(sentinel -> stops(sentinel, reply));
+
+        assertOneRisk(title, "10.8.0.1:26379, 10.8.0.2:26379, 10.8.0.3:26379", remedy);
+    }
+
+    @Test
+    void aPasswordFileThatRedisAndTheSentinelsShareIsOneCause() {
+        Stream.concat(servers.stream(), ids.keySet().stream())
+                .forEach(at -> stops(at, "password file /etc/redis-password: no such file"));
+
+        assertThat(causesAfter(5)).containsExactly("Outrider cannot read a password file of redis-main");
+    }
+
+    @Test
+    void aChangedPasswordIsARiskWhileTheOpenConnectionsStillWork() {
+        denied.put(redis(3), WRONGPASS);
+        assertOneRisk("10.8.0.3:6380 has a different password");
+
+        servers.forEach(server -> denied.put(server, WRONGPASS));
+        assertOneRisk("Outrider has the wrong password");
+    }
+
+    @Test
+    void aStoppedSentinelIsNamedBesideARedisThatWantsAPassword() {
+        servers.forEach(server -> stops(server, NOAUTH));
+        stops(sentinel(2), "connection refused");
+
+        assertThat(causesAfter(5)).hasSize(2).contains("the Sentinel at 10.8.0.2:26379 does not answer");
+    }
+
+    @Test
+    void aSentinelThatAnswersButRefusesItsEventsIsNamed() {
+        denied.put(sentinel(2), NOPERM);
+
+        assertOneRisk("lacks a right at the Sentinel at 10.8.0.2:26379", "allchannels", "+psubscribe");
+    }
+
+    @ParameterizedTest
+    @CsvSource({NOPERM, "refused: ERR unknown command 'CLIENT'"})
+    void onlyThePrimaryMustLetItsWritesBePaused(String reply) {
+        denied.put(redis(2), reply);
+        assertThat(readiness().risks()).isEmpty();
+
+        denied.put(redis(1), reply);
+        assertOneRisk("may not pause the writes of the Redis at 10.8.0.1:6380", "+client|pause");
+    }
+
+    @Test
+    void replicasThatAreAllDownLeaveNoneToPromoteUnlessOnlyThisNodeMissesThem() {
+        Stream.of(redis(2), redis(3)).forEach(at -> stops(at, "connection refused"));
+        assertThat(readiness().risks()).isEmpty();
+
+        attached.clear();
+        assertThat(causesAfter(12)).contains("redis-main has no replica that can be promoted");
+    }
+
+    @Test
+    void replicasThatStillCopyTheDataCannotBePromoted() {
+        Stream.of(redis(2), redis(3)).forEach(at -> roles.put(at, new RedisRole.Replica(redis(1), false)));
+
+        assertThat(causesAfter(11)).isEmpty();
+        assertThat(causesAfter(12)).containsExactly("redis-main has no replica that can be promoted");
+    }
+
+    @Test
+    void severalSentinelsWithOneRedisHaveNoReplica() {
+        servers.retainAll(List.of(redis(1)));
+        attached.clear();
+
+        assertOneRisk("has no replica that can be promoted", "'replicaof 10.8.0.1 6380'");
     }
 
     @Test
