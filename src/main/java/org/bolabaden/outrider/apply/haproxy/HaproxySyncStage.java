@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyProcessTree;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.apply.haproxy.sessions.MasterSocketLocator;
 import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSessionLimitEnforcer;
 import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
@@ -92,8 +94,9 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         Optional<OldWorkerSessionLimitEnforcer> limitEnforcer = master.filter(
                         _ -> ours.stream().anyMatch(NodeSettings.Template::isBuiltinOrCopy))
                 .map(reachable -> new OldWorkerSessionLimitEnforcer(runtime, reachable, events));
+        MasterSocketLocator masters = new MasterSocketLocator(master, HaproxyProcessTree.OF_THIS_MACHINE);
         sessionCloser = new NonPrimarySessionCloser(
-                runtime, master, limitEnforcer, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
+                runtime, masters, limitEnforcer, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         reconcileLoop = new HaproxyReconcileLoop(
                 runtime,
                 new HaproxyConfigLocator(
@@ -110,7 +113,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         }
         unrendered = ManagedServices.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, reconcileLoop, listeners.traffic(), events);
-        sessions = new BackendSessionCounter(runtime, master, reconcileLoop);
+        sessions = new BackendSessionCounter(runtime, masters, reconcileLoop);
         requests = new HaproxyRequestCounter(runtime, reconcileLoop);
     }
 
@@ -199,7 +202,8 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         // A socket that refuses changes causes differences whose own remedies would not help.
         return Stream.concat(
                         reconcileLoop.withheld().map(changes -> changes.note(now)).stream(),
-                        ofSocket.map(Stream::of).orElseGet(() -> differences(now)))
+                        ofSocket.map(Stream::of)
+                                .orElseGet(() -> Stream.concat(differences(now), sessionCloser.cause(now).stream())))
                 .toList();
     }
 

@@ -112,7 +112,7 @@ public enum CauseKind implements LowerCaseEnum {
     REPLICA(Trait.MEASURED, Trait.FAILS_CLIENTS),
     /** A Redis primary refuses writes or new clients. */
     WRITES_REFUSED(Trait.MEASURED),
-    /** Sentinel could not fail over. */
+    /** A failover would fail, or lose writes. */
     FAILOVER,
     /** A Redis primary has restarted empty. */
     DATA_LOSS,

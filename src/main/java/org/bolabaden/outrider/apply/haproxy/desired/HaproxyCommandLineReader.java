@@ -31,7 +31,7 @@ final class HaproxyCommandLineReader {
         return written.stream().map(file -> seen(process, file)).toList();
     }
 
-    private static Path seen(Path process, String file) {
+    static Path seen(Path process, String file) {
         if (!file.startsWith("/")) {
             return process.resolve("cwd").resolve(file);
         }
@@ -39,7 +39,7 @@ final class HaproxyCommandLineReader {
         return Files.exists(inItsRoot) ? inItsRoot : Path.of(file);
     }
 
-    private Optional<Path> master(Path worker) {
+    Optional<Path> master(Path worker) {
         try (var lines = Files.lines(worker.resolve("status"))) {
             return lines.filter(line -> line.startsWith("PPid:"))
                     .findFirst()

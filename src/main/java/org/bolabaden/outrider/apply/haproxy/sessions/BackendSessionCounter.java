@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
  * Counts on demand the sessions that backends have in HAProxy, including the workers that a reload left behind.
  *
  * @param socket the current worker's runtime API
- * @param master knows the old workers; if empty, their sessions are not counted
+ * @param masters finds the master, which knows the old workers; without one, their sessions are not counted
  * @param reconcileLoop knows which backend each of HAProxy's servers stands for
  */
 public record BackendSessionCounter(
-        RuntimeSocket socket, Optional<MasterSocket> master, HaproxyReconcileLoop reconcileLoop) {
+        RuntimeSocket socket, MasterSocketLocator masters, HaproxyReconcileLoop reconcileLoop) {
     /**
      * The load of one backend's server.
      *
@@ -48,13 +48,24 @@ public record BackendSessionCounter(
         Map<ServerRef, BackendId> desired = new HashMap<>();
         backends.stream().filter(bound::containsKey).forEach(backend -> desired.put(bound.get(backend), backend));
         ActualState actual = ActualState.read(socket, desired.keySet());
-        Map<ServerRef, Long> left = master.isPresent()
-                ? new OldWorkerClient(master.get()).count(actual.worker().pid())
-                : Map.of();
+        Map<ServerRef, Long> left = inOldWorkers(actual.worker().pid());
         Map<BackendId, Busy> busy = new HashMap<>();
         desired.forEach((ref, backend) -> actual.server(ref)
                 .ifPresent(server -> busy.put(
                         backend, new Busy(actual.sessions(ref) + left.getOrDefault(ref, 0L), server.serving()))));
         return busy;
+    }
+
+    private Map<ServerRef, Long> inOldWorkers(long worker) throws IOException {
+        try {
+            Optional<MasterSocket> master = masters.of(worker);
+            return master.isPresent() ? new OldWorkerClient(master.get()).count(worker) : Map.of();
+        } catch (IOException failure) {
+            if (masters.hasWorked(worker)) {
+                throw failure;
+            }
+            // A socket that is closed to Outrider, as Debian's is to all but root, must not hold up each drain.
+            return Map.of();
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.sessions;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
-import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
@@ -22,6 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -64,13 +65,13 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
      * Creates the session closer; {@link #start()} begins the work.
      *
      * @param socket the current worker's runtime API
-     * @param master the master socket; without it old workers cannot be reached, which is reported when it matters
+     * @param master finds the master socket; without it old workers cannot be reached, which is reported when it matters
      * @param limitEnforcer empty if the life of old workers is up to a file of the user's
      * @param listener is called on the closer's thread
      */
     public NonPrimarySessionCloser(
             RuntimeSocket socket,
-            Optional<MasterSocket> master,
+            MasterSocketLocator master,
             Optional<OldWorkerSessionLimitEnforcer> limitEnforcer,
             EventSink events,
             PrimarySwitchListener listener,
@@ -251,6 +252,15 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
                                         : "not every worker of HAProxy answers, so some sessions may be left")
                         .took(late.since()));
         }
+    }
+
+    /** Returns the fault that old workers would keep their sessions at a change of primary. */
+    public Optional<Cause> cause(Instant now) {
+        return old.fault().flatMap(fault -> {
+            synchronized (lock) {
+                return fault.cause(schedule.pools(), now);
+            }
+        });
     }
 
     @Override

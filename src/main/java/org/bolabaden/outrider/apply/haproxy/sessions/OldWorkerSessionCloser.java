@@ -4,38 +4,50 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.TrackedFault;
+import org.jspecify.annotations.Nullable;
 
-/** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when they can again. */
+/** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when that has ended. */
 final class OldWorkerSessionCloser {
     // A master that has just started or reloaded refuses connections for a moment.
     private static final long TIMEOUT = Duration.ofSeconds(3).toNanos();
 
-    private final Optional<MasterSocket> master;
-    private final Optional<OldWorkerClient> workers;
+    private final MasterSocketLocator masters;
     private final Ticker ticker;
-    private final AtomicBoolean reloaded = new AtomicBoolean();
-    private boolean silent;
-    private long silentSince;
-    private final TrackedFault unreachable;
+    // The time of the last reload; null if there was none since HAProxy started.
+    private final AtomicReference<@Nullable Long> reloadedAt = new AtomicReference<>();
+    private final ObservableValue<Optional<UnreachableOldWorkers>> fault = new ObservableValue<>(Optional.empty());
+    private final TrackedFault reported;
+    private long worker;
+    private Set<Long> oldWorkers = Set.of();
+    private boolean reached;
+    private boolean troubled;
+    private long troubledSince;
 
-    OldWorkerSessionCloser(Optional<MasterSocket> master, EventSink events, Ticker ticker) {
+    OldWorkerSessionCloser(MasterSocketLocator masters, EventSink events, Ticker ticker) {
         this.ticker = ticker;
-        this.master = master;
-        this.workers = master.map(OldWorkerClient::new);
-        this.unreachable = new TrackedFault(events);
+        this.masters = masters;
+        this.reported = new TrackedFault(events);
     }
 
     /** Records that a reload has left an old worker behind. Any thread may call it. */
     void reloaded() {
-        reloaded.set(true);
+        reloadedAt.set(ticker.nanos());
+    }
+
+    /** Returns the old workers that the last search could not reach. Any thread may call it. */
+    Optional<UnreachableOldWorkers> fault() {
+        return fault.get();
     }
 
     /**
@@ -44,46 +56,73 @@ final class OldWorkerSessionCloser {
      *
      * @param current the process id of the current worker
      * @param up whether the current worker answers; only then is a silent master reported
-     * @return the sessions found; without a master socket, an empty result that counts as complete, since retrying
-     *     cannot help
+     * @return the sessions found; without a usable master socket, an empty result that counts as complete, since
+     *     retrying cannot help
      */
     OldWorkerClient.Found cut(Predicate<ServerRef> stale, long current, boolean up) {
-        if (workers.isEmpty()) {
-            if (reloaded.get()) {
-                report("haproxy.master_socket is not set, so sessions in the workers"
-                        + " that a reload left behind stay connected to a former primary");
-            }
-            return new OldWorkerClient.Found(Map.of(), true);
+        if (up) {
+            follow(current);
         }
+        reached = false;
         try {
-            OldWorkerClient.Found found = workers.get().cut(stale, current);
-            silent = false;
-            unreachable.ends(() -> Event.info("old_workers_reachable").reason("HAProxy's master answers again"));
+            Optional<MasterSocket> master = masters.of(worker);
+            if (master.isEmpty()) {
+                unreached(Optional.empty(), up);
+                return new OldWorkerClient.Found(Map.of(), true);
+            }
+            OldWorkerClient.Found found = new OldWorkerClient(master.get()).cut(stale, current);
+            reached = true;
+            end("HAProxy's master answers");
             return found;
-        } catch (IOException unreachable) {
-            unreachable(unreachable, up);
-            return new OldWorkerClient.Found(Map.of(), false);
+        } catch (IOException failure) {
+            unreached(Optional.of(failure), up);
+            return new OldWorkerClient.Found(Map.of(), !masters.hasWorked(worker));
         }
+    }
+
+    /** A new worker without a recent reload means that HAProxy has restarted, which leaves no old worker. */
+    private void follow(long current) {
+        if (worker != 0 && current != worker) {
+            long now = ticker.nanos();
+            reloadedAt.updateAndGet(at -> at != null && now - at < TIMEOUT ? at : null);
+        }
+        worker = current;
     }
 
     /** Describes the number of sessions cut in old workers, for the log. */
     String describe(int sessions) {
-        return master.isEmpty()
-                ? "none closed in old workers, which cannot be reached without haproxy.master_socket"
-                : sessions + " in old workers";
+        return reached
+                ? sessions + " in old workers"
+                : "none closed in old workers, which cannot be reached without haproxy.master_socket";
     }
 
-    private void unreachable(IOException why, boolean up) {
+    private void unreached(Optional<IOException> failure, boolean up) {
+        if (!up) {
+            troubled = false;
+            return;
+        }
+        Optional<SortedSet<Long>> running = masters.processes().oldWorkers(worker, oldWorkers);
+        oldWorkers = running.<Set<Long>>map(Set::copyOf).orElse(Set.of());
+        boolean left = running.isPresent() ? !oldWorkers.isEmpty() : reloadedAt.get() != null;
         long now = ticker.nanos();
-        if (!silent || !up) {
-            silent = up;
-            silentSince = now;
-        } else if (now - silentSince >= TIMEOUT) {
-            report(why.getMessage() + ", so sessions in old workers stay connected to a former primary");
+        // A configured socket that fails is worth an event before any reload.
+        if (!left && !masters.isConfigured()) {
+            end("HAProxy has no old worker any more");
+        } else if (!troubled) {
+            troubled = true;
+            troubledSince = now;
+        } else if (now - troubledSince >= TIMEOUT) {
+            UnreachableOldWorkers workers = UnreachableOldWorkers.of(running, failure);
+            fault.set(Optional.of(workers).filter(_ -> left));
+            reported.begins(() -> Event.warn("old_workers_unreachable")
+                    .reason(workers.obstacle() + ", so sessions in old workers stay connected to a former primary. "
+                            + workers.remedy()));
         }
     }
 
-    private void report(String reason) {
-        unreachable.begins(() -> Event.warn("old_workers_unreachable").reason(reason));
+    private void end(String reason) {
+        troubled = false;
+        fault.set(Optional.empty());
+        reported.ends(() -> Event.info("old_workers_reachable").reason(reason));
     }
 }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * An error in the set-up of HAProxy or of its socket. It keeps Outrider from managing HAProxy, and does not tell
@@ -16,6 +17,11 @@ public record SocketMisconfiguration(Type type, String why, String remedy) {
         OF_MASTER,
         BELOW_ADMIN,
         TOO_LARGE
+    }
+
+    /** Returns the error that has made a connection fail, if one was found. */
+    public static Optional<SocketMisconfiguration> of(IOException failure) {
+        return failure instanceof Found found ? Optional.of(found.fault()) : Optional.empty();
     }
 
     /** Thrown when a connection fails because of such an error. Its message has the remedy. */

@@ -46,10 +46,12 @@ class BackendSessionCounterTest {
                         .masterWorker()
                         .start())) {
             MasterSocket master = new MasterSocket(driven.haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE);
-            BackendSessionCounter all =
-                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.of(master), driven.reconcileLoop);
-            BackendSessionCounter present =
-                    new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.reconcileLoop);
+            BackendSessionCounter all = new BackendSessionCounter(
+                    driven.haproxy.runtime(), MasterSockets.only(Optional.of(master)), driven.reconcileLoop);
+            BackendSessionCounter present = new BackendSessionCounter(
+                    driven.haproxy.runtime(), MasterSockets.only(Optional.empty()), driven.reconcileLoop);
+            BackendSessionCounter found =
+                    new BackendSessionCounter(driven.haproxy.runtime(), MasterSockets.found(), driven.reconcileLoop);
             driven.apply(Plans.service(SITE).ready("a", 1).maint("b", 2).plan(1));
             try (TcpClient before = new TcpClient(driven.haproxy.port("in"))) {
                 assertThat(before.answered("x")).isTrue();
@@ -58,6 +60,7 @@ class BackendSessionCounterTest {
                     assertThat(after.answered("x")).isTrue();
 
                     assertCounted(all, 2);
+                    assertCounted(found, 2);
                     assertCounted(present, 1);
                 }
             }
@@ -80,7 +83,9 @@ class BackendSessionCounterTest {
             try (TcpClient client = new TcpClient(driven.haproxy.port(SITE))) {
                 assertThat(client.answered("x")).isTrue();
                 assertCounted(
-                        new BackendSessionCounter(driven.haproxy.runtime(), Optional.empty(), driven.reconcileLoop), 1);
+                        new BackendSessionCounter(
+                                driven.haproxy.runtime(), MasterSockets.only(Optional.empty()), driven.reconcileLoop),
+                        1);
             }
         }
     }

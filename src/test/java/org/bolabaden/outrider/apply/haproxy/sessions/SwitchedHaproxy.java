@@ -43,9 +43,10 @@ final class SwitchedHaproxy implements AutoCloseable {
         this.relay = new RecordingRelay(haproxy.socket());
         cutter = new NonPrimarySessionCloser(
                 new RuntimeSocket(relay.address()),
-                master
-                        ? Optional.of(new MasterSocket(haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE))
-                        : Optional.empty(),
+                MasterSockets.only(
+                        master
+                                ? Optional.of(new MasterSocket(haproxy.masterSocket(), RuntimeSocket.DEFAULT_DEADLINE))
+                                : Optional.empty()),
                 Optional.empty(),
                 this::told,
                 (service, kind, at, detail) -> {},

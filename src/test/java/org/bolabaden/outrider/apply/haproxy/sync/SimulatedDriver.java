@@ -14,6 +14,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.desired.UnresolvedAddressFallback;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
+import org.bolabaden.outrider.apply.haproxy.sessions.MasterSockets;
 import org.bolabaden.outrider.apply.haproxy.sessions.NonPrimarySessionCloser;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
@@ -79,7 +80,7 @@ public final class SimulatedDriver {
         MasterSocket master = new MasterSocket("simulated", around.master()::say, around.master()::say);
         cutter = new NonPrimarySessionCloser(
                 socket,
-                Optional.of(master),
+                MasterSockets.only(Optional.of(master)),
                 Optional.empty(),
                 around.events(),
                 (service, kind, at, detail) -> {},

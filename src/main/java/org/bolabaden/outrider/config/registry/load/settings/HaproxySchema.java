@@ -47,8 +47,11 @@ public final class HaproxySchema {
                     + " Each backend of that HAProxy becomes a service, as with run --haproxy.");
     private static final Key<Boolean> OBSERVE = ScalarSchemas.flag(
             "observe", false, "Change nothing in HAProxy, and say what would be changed, as with run --observe.");
-    private static final Key<String> MASTER_SOCKET =
-            Key.optional("master_socket", SOCKET_SCHEMA, "The socket of HAProxy's master process (haproxy -W -S).");
+    private static final Key<String> MASTER_SOCKET = Key.optional(
+            "master_socket",
+            SOCKET_SCHEMA,
+            "The socket of HAProxy's master process (haproxy -W -S), for reloads and for the sessions of old workers."
+                    + " Default: for those sessions alone, the UNIX socket in the arguments of a master that Outrider can see.");
     private static final Key<String> HTTP_BIND = Key.optional(
             "http_bind",
             BIND_SCHEMA,

@@ -65,8 +65,9 @@ public final class ConfigurationWarnings {
         if (anyPrimary && settings.haproxy().masterSocket().isEmpty()) {
             warnings.warn(
                     "haproxy.master_socket",
-                    "is not set, so after a failover Outrider cannot close sessions to the former primary in old"
-                            + " HAProxy workers (left by a reload); start HAProxy with '-W -S /run/haproxy/master.sock,mode,660',"
+                    "is not set, so Outrider looks for the master socket in HAProxy's arguments, which fails for a"
+                            + " HAProxy in another container; without that socket a failover cannot close the sessions in"
+                            + " old workers (left by a reload); to be sure, start HAProxy with '-W -S /run/haproxy/master.sock,mode,660',"
                             + " and write 'master_socket: /run/haproxy/master.sock' below 'haproxy:' in watcher.yaml");
         }
         return List.copyOf(warnings.lines);
