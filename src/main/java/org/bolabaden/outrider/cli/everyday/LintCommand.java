@@ -83,10 +83,17 @@ public final class LintCommand extends JsonOutputBaseCommand {
     public Integer call() throws Exception {
         Path where = given != null ? given : configOption();
         ConfigurationDirectory named = LintPathResolver.of(where, configOption());
-        ConfigurationDirectory directory =
-                where.equals(configOption()) ? SidecarHaproxySocketLookup.addedTo(named) : named;
+        return lint(where, where.equals(configOption()) ? SidecarHaproxySocketLookup.addedTo(named) : named);
+    }
+
+    private Integer lint(Path where, ConfigurationDirectory directory) throws Exception {
         List<Registry> read = new ArrayList<>();
         List<ConfigurationError> errors = new ArrayList<>(directory.lint(read::add));
+        Optional<ConfigurationDirectory> followed = FollowedEntriesLint.of(directory, errors);
+        if (followed.isPresent()) {
+            terminal().remark(FollowedEntriesLint.NOTE);
+            return lint(where, followed.get());
+        }
         if (errors.isEmpty()) {
             errors.addAll(outputs(where, directory, read.stream().findFirst()));
             for (Registry registry : read) {

@@ -11,13 +11,18 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 public final class SidecarHaproxySocketLookup {
     private SidecarHaproxySocketLookup() {}
 
+    /** Returns true if the settings tell which proxy Outrider works with. */
+    public static boolean namesProxy(NodeSettings settings) {
+        return settings.haproxy().socket().isPresent()
+                || !settings.templates().isEmpty()
+                || settings.discovery().isPresent();
+    }
+
     /** Returns the files with the running sidecar's {@code haproxy.follow}, if they name no proxy themselves. */
     public static ConfigurationDirectory addedTo(ConfigurationDirectory directory) {
         try {
             NodeSettings settings = directory.settings();
-            if (settings.haproxy().socket().isPresent()
-                    || !settings.templates().isEmpty()
-                    || settings.discovery().isPresent()) {
+            if (namesProxy(settings)) {
                 return directory;
             }
             JsonNode socket = new SidecarClient(settings)

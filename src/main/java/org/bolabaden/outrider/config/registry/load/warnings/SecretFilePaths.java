@@ -5,7 +5,9 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
@@ -41,6 +43,11 @@ public final class SecretFilePaths {
         settings.receivers().forEach(receiver -> found.collect("notify." + receiver.name(), receiver.target()));
         settings.heartbeat().ifPresent(heartbeat -> found.add("heartbeat.url_file", heartbeat.url()));
         registry.services().values().forEach(found::collect);
+        registry.entries().forEach((name, entry) -> {
+            if (entry.primary().orElse(null) instanceof PrimaryDetectionMethod.Sentinels sentinels) {
+                found.collect("tcp." + name, sentinels.settings());
+            }
+        });
         return Collections.unmodifiableMap(found.paths);
     }
 
@@ -84,11 +91,13 @@ public final class SecretFilePaths {
 
     private void collect(Service service) {
         String path = service.section().key() + "." + service.name();
-        service.sentinel().ifPresent(sentinel -> {
-            add(path + ".sentinel.password-file", sentinel.redis().map(LoginCredentials::passwordFile));
-            add(path + ".sentinel.sentinel-password-file", sentinel.login().map(LoginCredentials::passwordFile));
-        });
+        service.sentinel().ifPresent(sentinel -> collect(path, sentinel));
         service.backends().forEach(backend -> collect(path + ".check", backend.check()));
+    }
+
+    private void collect(String path, SentinelSettings sentinel) {
+        add(path + ".sentinel.password-file", sentinel.redis().map(LoginCredentials::passwordFile));
+        add(path + ".sentinel.sentinel-password-file", sentinel.login().map(LoginCredentials::passwordFile));
     }
 
     private void collect(String path, HealthCheckDefinition check) {
