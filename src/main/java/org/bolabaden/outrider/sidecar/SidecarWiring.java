@@ -139,9 +139,7 @@ class SidecarWiring {
         checks = HealthCheckStages.of(context, configuration, callbacks);
         PrimaryTrackingStage primaries = new PrimaryTrackingStage(
                 sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
-        if (settings.haproxy().observed()) {
-            primaries.onlyObserve();
-        }
+
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), callbacks);
         stages = new Stages(

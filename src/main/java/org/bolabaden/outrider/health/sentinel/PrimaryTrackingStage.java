@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.health.sentinel;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +30,6 @@ import org.bolabaden.outrider.health.sentinel.decision.FirstListedState;
 import org.bolabaden.outrider.health.sentinel.decision.Precaution;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
-import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservation;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
@@ -41,8 +39,6 @@ import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
-import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -64,7 +60,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
     private final SentinelConnector connector;
-    private final Path file;
+
     private final EventSink events;
     private final InstantSource clock;
     private final PrimaryTracker tracker;
@@ -80,16 +76,13 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     private volatile List<SinglePrimaryService> trackedServices = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
     private volatile Map<ServiceName, Primary> primaries = Map.of();
-    private volatile boolean dryRun;
+
     private final OutboundAddressPolicy addresses;
     private final Runnable whenChanged;
 
     // This lock guards the publishing of decisions, which several threads do.
     private final Object publishing = new Object();
-    private final BackgroundWriter disk = new BackgroundWriter("primaries-file");
-    private volatile PrimaryStateFile written;
-    private Instant writtenAt = Instant.EPOCH;
-    private final FailureReportingStateWriter stateWriter;
+    private final PrimariesOnDisk disk;
     private Polling polling = new Polling(List.of(), Set.of(), Map.of());
 
     /** The services whose servers the connector asks, and which of them it asks more often. */
@@ -114,13 +107,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         this.addresses = addresses;
         this.whenChanged = whenChanged;
         this.connector = connector;
-        this.file = PrimaryStateFile.in(stateDirectory);
+
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new FailureReportingStateWriter(
-                events, "if Outrider restarted now," + " it would forget the current primaries");
-        this.written = read();
-        this.tracker = new PrimaryTracker(written);
+        this.disk = new PrimariesOnDisk(stateDirectory, events, clock);
+        this.tracker = new PrimaryTracker(disk.saved());
         this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);
         // After an unexpected exception, the present primaries stay in force and the loop goes on.
         this.worker = new PeriodicWorker(
@@ -131,21 +122,6 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 this::iterate,
                 bug -> events.emit(Event.error("primaries_fault").reason(String.valueOf(bug))));
         this.handovers = new Handovers(connector, events, worker::wake);
-    }
-
-    /** Keeps the stage from pausing or demoting a primary. Call it before the first configuration. */
-    public void onlyObserve() {
-        dryRun = true;
-    }
-
-    private PrimaryStateFile read() {
-        try {
-            return PrimaryStateFile.read(file);
-        } catch (IOException unreadable) {
-            events.emit(
-                    Event.warn("state_unreadable").reason(unreadable.getMessage() + "; the saved primaries are lost"));
-            return PrimaryStateFile.NONE;
-        }
     }
 
     @Override
@@ -171,7 +147,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     void follow(List<SinglePrimaryService> services) {
         trackedServices = List.copyOf(services);
         tracker.follow(trackedServices, clock.instant());
-        handovers.follow(dryRun ? List.of() : trackedServices);
+        handovers.follow(connector.isDryRun() ? List.of() : trackedServices);
         publish();
         worker.wake();
     }
@@ -419,10 +395,7 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 whenChanged.run();
             }
             configure(new Polling(trackedServices, urgent(), next.offered()));
-            PrimaryStateFile saved = next.toStateFile();
-            if (!saved.equals(written)) {
-                disk.submit(() -> write(saved));
-            }
+            disk.save(next.toStateFile());
         }
     }
 
@@ -433,19 +406,6 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
             metrics.offered(service, event.backend().orElseThrow());
         } else {
             metrics.count(service, SentinelMetrics.WITHHELD);
-        }
-    }
-
-    /** Saves the decisions if they have changed. Runs on the thread of {@link #disk}. */
-    private void write(PrimaryStateFile next) {
-        boolean decided = !next.decidesLike(written);
-        boolean historyDue = !next.equals(written) && clock.instant().isAfter(writtenAt.plus(CALM));
-        if (!decided && !historyDue) {
-            return;
-        }
-        writtenAt = clock.instant();
-        if (stateWriter.write(() -> next.write(file))) {
-            written = next;
         }
     }
 

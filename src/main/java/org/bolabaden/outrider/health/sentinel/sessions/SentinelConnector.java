@@ -105,6 +105,10 @@ public class SentinelConnector implements InboundConnector {
         dryRun = on;
     }
 
+    public boolean isDryRun() {
+        return dryRun;
+    }
+
     /**
      * Listens to the Sentinels of these services, and asks their backends, from now on. Returns at once; any thread may
      * call it.

@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.support.files.BackgroundWriter;
+import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/** Keeps the decisions about the primaries across restarts. No caller waits for the disk after the start. */
+final class PrimariesOnDisk implements AutoCloseable {
+
+    // The history of failovers is written at most this often. A decision is written at once.
+    private static final Duration HISTORY_EVERY = Duration.ofSeconds(1);
+
+    private final Path file;
+    private final InstantSource clock;
+    private final BackgroundWriter thread = new BackgroundWriter("primaries-file");
+    private final FailureReportingStateWriter writer;
+    private volatile PrimaryStateFile written;
+    private Instant writtenAt = Instant.EPOCH;
+
+    PrimariesOnDisk(Path stateDirectory, EventSink events, InstantSource clock) {
+        this.file = PrimaryStateFile.in(stateDirectory);
+        this.clock = clock;
+        this.writer = new FailureReportingStateWriter(
+                events, "if Outrider restarted now, it would forget the current primaries");
+        this.written = read(file, events);
+    }
+
+    private static PrimaryStateFile read(Path file, EventSink events) {
+        try {
+            return PrimaryStateFile.read(file);
+        } catch (IOException unreadable) {
+            events.emit(
+                    Event.warn("state_unreadable").reason(unreadable.getMessage() + "; the saved primaries are lost"));
+            return PrimaryStateFile.NONE;
+        }
+    }
+
+    PrimaryStateFile saved() {
+        return written;
+    }
+
+    void save(PrimaryStateFile next) {
+        if (!next.equals(written)) {
+            thread.submit(() -> write(next));
+        }
+    }
+
+    private void write(PrimaryStateFile next) {
+        boolean decided = !next.decidesLike(written);
+        boolean historyDue = !next.equals(written) && clock.instant().isAfter(writtenAt.plus(HISTORY_EVERY));
+        if (!decided && !historyDue) {
+            return;
+        }
+        writtenAt = clock.instant();
+        if (writer.write(() -> next.write(file))) {
+            written = next;
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}
