@@ -11,8 +11,6 @@ from .failoverwriter import Tally
 THIS, EARLIER = "through Outrider", "through Outrider, earlier build"
 # The longest pause that was measured with 0.7.0. It is the limit if no earlier build runs beside this one.
 KNOWN_PAUSE = 3.4
-# A pause varies by a second with the Sentinels' heartbeat, so two medians of 20 trials differ by this much by chance.
-CHANCE = 0.25
 
 
 @dataclass(frozen=True)
@@ -61,7 +59,7 @@ def _judge_pause(median: float, earlier: Summary | None) -> Verdict:
         return Verdict(f"a median pause of at most {KNOWN_PAUSE} s", f"{median:.2f} s", median <= KNOWN_PAUSE)
     before = statistics.median(earlier.pauses)
     return Verdict(
-        f"a median pause within {CHANCE} s of the earlier build's, or shorter", f"{median:.2f} against {before:.2f} s", median <= before + CHANCE
+        "a median pause no longer than the earlier build's", f"{median:.2f} against {before:.2f} s", median <= before
     )
 
 
