@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.sync.AppliedDesiredStateVersion;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -284,7 +285,7 @@ final class Rules {
             worker.backends
                     .getOrDefault(SimulatedSentinels.SERVICE.value(), Map.of())
                     .forEach((name, server) -> {
-                        if (server.ready()) {
+                        if (server.ready() && !name.equals(ServerRef.WAITING)) {
                             ready.add(name);
                         }
                     });

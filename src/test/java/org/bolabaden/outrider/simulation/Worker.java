@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 
 /** One worker of HAProxy: its servers, its sessions, and what its runtime API answers. */
 final class Worker {
@@ -320,7 +321,8 @@ final class Worker {
     Map<String, List<String>> servingNow() {
         Map<String, List<String>> serving = new LinkedHashMap<>();
         backends.forEach((backend, servers) -> servers.forEach((name, server) -> {
-            if (server.serving()) {
+            // The waiting server refuses every connection.
+            if (server.serving() && !name.equals(ServerRef.WAITING)) {
                 serving.computeIfAbsent(backend, none -> new ArrayList<>()).add(name);
             }
         }));

@@ -171,6 +171,8 @@ class FailoverFaultsTest {
             first.kill();
             RedisProcess second = stage.awaitOtherThan(first, fleet.sentinels());
             List<Publications.Published> recorded = published.all();
+            // Outrider demotes only a primary that it has paused.
+            second.ask("ACL", "SETUSER", "default", "-client|pause");
             awaitFailover(fleet.sentinels().get(1), fleet.master());
             RedisProcess third = stage.awaitOtherThan(second, fleet.sentinels());
             // It is deposed, and takes writes for some ten seconds.

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.health.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +112,44 @@ class PrimarySwitchoverTest {
                 }
             }
             assertThat(warnings(following)).isEmpty();
+        }
+    }
+
+    @Test
+    void aFailoverThatSomebodyElseBeginsEndsWithTheOldPrimaryAsAReplica() {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = FollowingStage.of(directory, fleet);
+                Writer writer = new Writer(fleet.primary())) {
+            RedisProcess old = fleet.primary();
+            following.awaitOffered(old);
+            following.awaitAllSentinels(fleet);
+
+            fleet.sentinels().getLast().ask("SENTINEL", "FAILOVER", fleet.master());
+            following.awaitEvent("primary_paused");
+            String atThePause = (String) old.ask("GET", "count");
+
+            assertThat(writer.last()).isEqualTo(atThePause);
+            assertThat(old.role()).isEqualTo("slave");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void valkeysCoordinatedFailoverIsLeftAlone() {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = FollowingStage.of(directory, fleet);
+                Writer writer = new Writer(fleet.primary())) {
+            RedisProcess old = fleet.primary();
+            assumeTrue(old.info("server").containsKey("valkey_version"), "it needs Valkey: run .ci/versions");
+            following.awaitOffered(old);
+            following.awaitAllSentinels(fleet);
+
+            fleet.sentinels().getLast().ask("SENTINEL", "FAILOVER", fleet.master(), "COORDINATED");
+            RedisProcess next = fleet.awaitOtherThan(old);
+            following.awaitOffered(next);
+
+            assertThat(next.ask("GET", "count")).isEqualTo(writer.last());
+            assertThat(following.told("primary_paused")).isEmpty();
         }
     }
 
