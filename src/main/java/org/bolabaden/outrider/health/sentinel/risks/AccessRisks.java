@@ -101,7 +101,7 @@ record AccessRisks(FailoverReadiness readiness) {
                         "Outrider may not pause the writes of the Redis at " + primary.address(),
                         "when a failover begins it can only cut the sessions in HAProxy, and the primary goes on taking"
                                 + " writes that are lost; " + primary.refusal().orElse(""),
-                        grant("+client|pause +client|unpause", "each Redis")));
+                        grant("+client|pause +client|unpause +client|kill +replicaof +config|rewrite", "each Redis")));
     }
 
     private FailoverRisk ofSentinels(AccessDenial denial, Denied denied) {
