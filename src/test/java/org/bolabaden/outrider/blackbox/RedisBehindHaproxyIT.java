@@ -58,7 +58,7 @@ class RedisBehindHaproxyIT {
     private void startAndAwaitPrimary(UnaryOperator<String> haproxyCfg) {
         start(haproxyCfg, UnaryOperator.identity());
         sidecar.awaitEvent("primary_offered", _ -> true);
-        RedisSite.awaitSentinels(sidecar);
+        RedisSite.awaitSentinels(sidecar, "redis");
         await().atMost(Sidecar.TIMEOUT).until(() -> serving().equals(List.of("one")));
     }
 

@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.blackbox;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +52,7 @@ final class RedisSite implements AutoCloseable {
             sidecar.start();
             edge.start();
             awaitWriteTo(redis(1));
-            awaitSentinels(sidecar);
+            awaitSentinels(sidecar, "redis-main");
         } catch (RuntimeException | AssertionError failed) {
             close();
             throw failed;
@@ -58,14 +60,13 @@ final class RedisSite implements AutoCloseable {
     }
 
     /** A majority is enough for an offer, but any Sentinel may lead the next failover. */
-    static void awaitSentinels(Sidecar sidecar) {
+    static void awaitSentinels(Sidecar sidecar, String service) {
         await().atMost(Sidecar.TIMEOUT)
-                .until(() -> sidecar.get("/metrics")
-                                .body()
-                                .lines()
-                                .filter(line -> line.matches("outrider_sentinel_up\\{.* 1(\\.0)?"))
-                                .count()
-                        == 3);
+                .untilAsserted(() -> assertThat(sidecar.get("/api/v1/services/" + service)
+                                .json()
+                                .findValues("names"))
+                        .filteredOn(JsonNode::isTextual)
+                        .hasSize(3));
     }
 
     /** Writes services.yaml with that key. */
