@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
@@ -149,6 +150,7 @@ final class InstallersNode extends Node {
                 // Up, and in no kind of maintenance or drain.
                 .filter(columns -> columns.length > 8
                         && columns[1].equals("redis-main")
+                        && !columns[3].equals(ServerRef.WAITING)
                         && columns[5].equals("2")
                         && (Integer.parseInt(columns[6]) & (1 | 2 | 8 | 16 | 32)) == 0)
                 .map(columns -> columns[4])

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -13,6 +14,7 @@ import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
 import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.health.sentinel.RedisSecurity;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's "Redis behind your HAProxy", and files that differ from it. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -144,6 +148,26 @@ class RedisBehindHaproxyIT {
 
             assertThat(writers.errors()).hasSizeLessThanOrEqualTo(2);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 400, 800, 1_100, 1_300, 1_600})
+    @Tag("long")
+    void anOutriderThatIsKilledDuringAFailoverLeavesNothingPausedOrHeld(int afterMillis) throws InterruptedException {
+        startAndAwaitPrimary(UnaryOperator.identity());
+        RedisProcess old = fleet.primary();
+        fleet.sentinels().getFirst().ask("SENTINEL", "FAILOVER", "redis-main");
+        Thread.sleep(afterMillis);
+
+        sidecar.kill();
+
+        // A pause holds back PUBLISH too, for which this client waits 5 s at most.
+        fleet.redis()
+                .forEach(server -> await().ignoreExceptionsMatching(
+                                cut -> !(cut.getCause() instanceof SocketTimeoutException))
+                        .until(() -> server.ask("PUBLISH", "nobody", "listens").equals(0L)));
+        awaitSuccessorOf(old);
+        assertThat(NAMES).allMatch(name -> haproxy.server("redis", name).admin() == Admin.READY);
     }
 
     @Test

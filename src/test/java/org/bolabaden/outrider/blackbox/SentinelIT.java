@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.Publications;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
@@ -104,6 +105,7 @@ class SentinelIT {
                 .map(line -> line.split(" "))
                 // Forced or inherited maintenance and drain take a server out; op_state 2 is up.
                 .filter(columns -> columns.length > 8 && columns[1].equals("redis-main"))
+                .filter(columns -> !columns[3].equals(ServerRef.WAITING))
                 .filter(columns ->
                         columns[5].equals("2") && (Integer.parseInt(columns[6]) & (1 | 2 | 8 | 16 | 32)) == 0)
                 .forEach(columns -> serving.add(columns[3]));
