@@ -35,10 +35,16 @@ jobs:
         with:
           distribution: mandrel
           java-version: "25"
+      # For .ci/python-tools and .ci/redis. The Python of actions/setup-python needs a newer glibc than the container has.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
       - uses: actions/setup-go@v6  # for .ci/log-shipper
         if: matrix.part == 'stories'
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
           cache: false
       - run: ./verify --long ${{ matrix.part }}

@@ -32,6 +32,12 @@ jobs:
         with:
           distribution: mandrel
           java-version: "25"
+      # For .ci/python-tools and .ci/redis. The Python of actions/setup-python needs a newer glibc than the container has.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
       # The libraries, the tools and the builds of earlier releases. The native executable differs for almost every commit.
       - uses: actions/cache@v5
         with:
