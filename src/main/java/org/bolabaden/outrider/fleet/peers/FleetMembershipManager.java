@@ -143,6 +143,11 @@ public final class FleetMembershipManager {
         change(now -> now.answered(peer, report.interfaces(), lists(report)));
     }
 
+    /** Returns the peers that have answered this process or an earlier one. */
+    Set<NodeName> everAnswered() {
+        return members.addresses().keySet();
+    }
+
     private boolean lists(NodeReport report) {
         return report.sees().keySet().stream().anyMatch(self::couldBe);
     }

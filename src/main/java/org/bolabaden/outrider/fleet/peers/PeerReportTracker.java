@@ -64,7 +64,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     private final PeerStoreSync store;
     private final PeerReportsFile file;
     private final Map<NodeName, NodeReport> remembered;
-    private final Map<NodeName, Optional<NodeExposure>> savedExposures;
+    private final Map<NodeName, Optional<NodeExposure>> savedExposures = new HashMap<>();
     private final Object changing = new Object();
     private volatile Peers peers = Peers.NONE;
     private final ObservableValue<LatestPeerReports> latestReports = new ObservableValue<>(Peers.NONE.latestReports());
@@ -135,7 +135,6 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         this.stateWriter = new FailureReportingStateWriter(
                 events, "after a restart, the drains of unreachable peers would not be known");
         this.remembered = read();
-        this.savedExposures = SavedPeer.exposures(stateDirectory, remembered);
         this.membership = new FleetMembershipManager(
                 first,
                 stateDirectory,
@@ -146,6 +145,8 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
                         this::onMembersChanged),
                 events,
                 clock);
+        membership.everAnswered().forEach(peer -> savedExposures.put(peer, Optional.empty()));
+        remembered.forEach((peer, report) -> savedExposures.put(peer, report.exposure()));
     }
 
     private Map<NodeName, NodeReport> read() {

@@ -30,20 +30,4 @@ public record SavedPeer(Set<String> interfaces, Optional<NodeExposure> exposure)
                                 Optional.ofNullable(reports.get(peer)).flatMap(NodeReport::exposure))));
         return all;
     }
-
-    /** Returns what each peer that has ever answered has said about being public. */
-    static Map<NodeName, Optional<NodeExposure>> exposures(Path stateDirectory, Map<NodeName, NodeReport> reports) {
-        Map<NodeName, Optional<NodeExposure>> all = new TreeMap<>();
-        try {
-            new MemberListFile(stateDirectory)
-                    .read()
-                    .addresses()
-                    .keySet()
-                    .forEach(peer -> all.put(peer, Optional.empty()));
-        } catch (IOException unreadable) {
-            // The member list reports that, and its peers count as new.
-        }
-        reports.forEach((peer, report) -> all.put(peer, report.exposure()));
-        return all;
-    }
 }
