@@ -52,6 +52,12 @@ final class PeriodicTask implements Stage {
                 vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ResidentMemoryTrimmer::release);
     }
 
+    /** Returns the task that shrinks the young generation after a change. It wakes no worker unless that is due. */
+    static PeriodicTask shrinkYoung(Vertx vertx, YoungGenerationSizer young) {
+        return new PeriodicTask(
+                vertx, HeapTrimmer.SETTLE_TIME, HeapTrimmer.SETTLE_TIME, young::isTooLarge, young::shrink);
+    }
+
     /** Returns the task that trims the heap. It wakes no worker unless that is due. */
     static PeriodicTask trimHeap(Vertx vertx, HeapTrimmer heap) {
         return new PeriodicTask(vertx, HeapTrimmer.SETTLE_TIME, HeapTrimmer.SETTLE_TIME, heap::isDue, heap::trim);

@@ -284,8 +284,9 @@ class SidecarWiring {
             CertificateOrderingStage orders) {
         TraefikPoller poller = configuration.poller();
         HeapTrimmer heap = HeapTrimmer.ofThisProcess();
-        List<Stage> all = new ArrayList<>(List.of(
-                new YoungGenerationSizer(), heap, PeriodicTask.trimHeap(context.vertx(), heap), stages.proxyFiles()));
+        YoungGenerationSizer young = YoungGenerationSizer.ofThisProcess();
+        List<Stage> all = new ArrayList<>(List.of(young, PeriodicTask.shrinkYoung(context.vertx(), young)));
+        all.addAll(List.of(heap, PeriodicTask.trimHeap(context.vertx(), heap), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
         all.addAll(List.of(checks.standbys(), checks.followed(), checks.markDowns()));
