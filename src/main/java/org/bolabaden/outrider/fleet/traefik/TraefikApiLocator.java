@@ -24,12 +24,18 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 final class TraefikApiLocator {
     // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
+    private static final int NOT_FOUND = 404;
+    // So many readings in a row may meet a Traefik that listens, and has not loaded its files yet.
+    private static final int LOADING_READINGS = 5;
 
     private final TraefikApiRouterClient routerClient;
+    private final URI usual;
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
     private Map<String, String> sentKey = Map.of();
     private boolean triedOwn;
+    private boolean loading;
+    private int notFound;
 
     /** Reads a result from Traefik's API. */
     interface Reading<T> {
@@ -60,6 +66,11 @@ final class TraefikApiLocator {
     }
 
     TraefikApiLocator(RouterWriter writer) {
+        this(writer, USUAL);
+    }
+
+    TraefikApiLocator(RouterWriter writer, URI usual) {
+        this.usual = usual;
         this.routerClient = new TraefikApiRouterClient(writer);
     }
 
@@ -73,9 +84,9 @@ final class TraefikApiLocator {
         return answering;
     }
 
-    /** Returns true if Traefik runs, and may load Outrider's own router in a moment. */
+    /** Returns true if Traefik runs, and may load a router to its API in a moment. */
     boolean isPending() {
-        return triedOwn && routerClient.isPending();
+        return loading || (triedOwn && routerClient.isPending());
     }
 
     /**
@@ -97,6 +108,9 @@ final class TraefikApiLocator {
         boolean guess = edge.isPresent() && configured(settings).isEmpty();
         List<String> faults = new ArrayList<>();
         triedOwn = false;
+        loading = false;
+        int notFoundBefore = notFound;
+        notFound = 0;
         // Only a configured address, or one that has answered before, can show that Traefik is down. A guessed one
         // cannot.
         boolean silent = !named.isEmpty() || answering.isPresent();
@@ -107,12 +121,23 @@ final class TraefikApiLocator {
             } catch (IOException failed) {
                 faults.add(api + ": " + failed.getMessage());
                 silent &= TraefikApi.isSilence(failed);
+                if (named.contains(api.base()) && isNotFound(failed)) {
+                    notFound = Math.min(notFoundBefore, LOADING_READINGS) + 1;
+                }
                 timedOut |= failed instanceof SocketTimeoutException;
             }
         }
         Optional<Path> output =
                 DynamicConfigFileReader.outputs(settings.templates()).stream().findFirst();
         if (guess && output.isPresent()) {
+            // Outrider's own router would stay, and its new password would cost Traefik a reload at every start.
+            loading = !key.isEmpty()
+                    && notFound > 0
+                    && notFound <= LOADING_READINGS
+                    && !TraefikApiRouterInstaller.exists(output.get());
+            if (loading) {
+                throw new NotFoundException(faults, silent, timedOut);
+            }
             triedOwn = true;
             try {
                 return readAt(
@@ -131,6 +156,10 @@ final class TraefikApiLocator {
         throw new NotFoundException(faults, silent, timedOut);
     }
 
+    private static boolean isNotFound(IOException failure) {
+        return failure instanceof TraefikHttpClient.StatusException response && response.status() == NOT_FOUND;
+    }
+
     /** Keeps Outrider's own router, if it has written one, to the entry points at which it does no harm. */
     void confine(NodeSettings settings, TraefikConfig running) throws IOException {
         for (Path output : DynamicConfigFileReader.outputs(settings.templates()).stream()
@@ -142,7 +171,7 @@ final class TraefikApiLocator {
 
     private List<TraefikApi> candidates(List<URI> named, boolean guess, Map<String, String> key) {
         List<URI> addresses =
-                guess ? Stream.concat(named.stream(), Stream.of(USUAL)).toList() : named;
+                guess ? Stream.concat(named.stream(), Stream.of(usual)).toList() : named;
         if (!addresses.equals(searched) || !key.equals(sentKey)) {
             searched = addresses;
             sentKey = key;

@@ -40,7 +40,7 @@ final class TraefikSnapshotReader {
         return counts.isPresent() ? locator.answering() : Optional.empty();
     }
 
-    /** Returns true if the last read failed only because Traefik has not loaded Outrider's own router yet. */
+    /** Returns true if the last read failed only because Traefik has not loaded a router to its API yet. */
     boolean isPending() {
         return counts.isEmpty() && locator.isPending();
     }
