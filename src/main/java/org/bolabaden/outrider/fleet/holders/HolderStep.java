@@ -83,6 +83,13 @@ public record HolderStep(
                 checked);
     }
 
+    /** Returns a copy with the records of the peers' first answers, unless this step has them. It decides nothing. */
+    public HolderStep afterFirstAnswers(FleetView answered) {
+        return stored.waits() && !fleet.hasAskedAll()
+                ? new HolderStep(stored.mergedWith(answered), answered, candidates, checked)
+                : this;
+    }
+
     TurnRules turns() {
         return new TurnRules(fleet, candidates, checked, stored.hasReturned());
     }

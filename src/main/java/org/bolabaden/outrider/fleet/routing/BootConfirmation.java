@@ -3,28 +3,30 @@ package org.bolabaden.outrider.fleet.routing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.holders.FleetView;
+import org.bolabaden.outrider.fleet.holders.HolderStep;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks the peers after a boot whether this node's holders still hold, while the stages are being made. If they do, the
- * {@link DockerFilter} lets Traefik have its containers at once. Otherwise the {@link DockerFilterUpdater} judges them
- * first.
+ * Asks the peers after a boot whether this node's holders still hold, while the stages are being made. If they do,
+ * Traefik gets its containers without waiting for a decision of the routing: from the {@link DockerFilterUpdater} if that
+ * listens already, and else from the {@link DockerFilter}. Thread-safe.
  */
 final class BootConfirmation {
     private static final Duration GLANCE = Duration.ofMillis(10);
 
-    private BootConfirmation() {}
+    private volatile Optional<FleetView> confirmedIn = Optional.empty();
 
     /** Returns at once, and does nothing unless the saved holders wait for the peers. */
-    static void begin(StoredHolders saved, RoutingDecisionLoop.Inputs inputs) {
+    void begin(StoredHolders saved, RoutingDecisionLoop.Inputs inputs) {
         if (saved.waits() && !saved.holders().isEmpty()) {
             inputs.askPeers().run();
             Configuration configured = inputs.configured().get();
@@ -36,7 +38,12 @@ final class BootConfirmation {
         }
     }
 
-    private static void confirm(
+    /** Returns the step with the peers' confirmation, if that has come and the step is older. */
+    HolderStep appliedTo(HolderStep step) {
+        return confirmedIn.map(step::afterFirstAnswers).orElse(step);
+    }
+
+    private void confirm(
             StoredHolders saved, ConfiguredNodes nodes, Supplier<LatestPeerReports> peers, DockerFilter filter) {
         Deadline end = Deadline.after(StoredHolders.MAX_WAIT);
         while (!peers.get().holders().pending().isEmpty() && !end.hasPassed()) {
@@ -45,6 +52,7 @@ final class BootConfirmation {
         FleetView fleet = new FleetView(
                 nodes.self(), nodes.peers(), nodes.addresses(), peers.get().holders(), Map.of(), false, true);
         if (saved.isConfirmedIn(fleet)) {
+            confirmedIn = Optional.of(fleet);
             try {
                 filter.endWait();
             } catch (IOException stopped) {

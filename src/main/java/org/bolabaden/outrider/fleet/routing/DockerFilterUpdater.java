@@ -50,6 +50,7 @@ final class DockerFilterUpdater implements AutoCloseable {
 
     private final DockerFilter filter;
     private final Supplier<RoutingDecision> routing;
+    private final BootConfirmation boot;
     private final FleetRoutingInputSources sources;
     private final EventSink events;
     private final PeriodicWorker worker;
@@ -74,10 +75,12 @@ final class DockerFilterUpdater implements AutoCloseable {
     DockerFilterUpdater(
             DockerFilter filter,
             Supplier<RoutingDecision> routing,
+            BootConfirmation boot,
             FleetRoutingInputSources sources,
             EventSink events) {
         this.filter = filter;
         this.routing = routing;
+        this.boot = boot;
         this.sources = sources;
         this.events = events;
         this.inForce = filter.saved();
@@ -251,8 +254,8 @@ final class DockerFilterUpdater implements AutoCloseable {
         return second;
     }
 
-    private static Optional<HolderAdmission> holders(RoutingDecision decision) {
-        return decision.previous().holders.step().map(HolderAdmission::new);
+    private Optional<HolderAdmission> holders(RoutingDecision decision) {
+        return decision.previous().holders.step().map(boot::appliedTo).map(HolderAdmission::new);
     }
 
     private static Optional<TraefikConfig> traefik(RoutingDecision decision) {

@@ -128,7 +128,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
                 this::iterate,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.store = new RoutingStateStore(inputs.stateDirectory(), events);
-        BootConfirmation.begin(store.last().holders(), inputs);
+        BootConfirmation boot = new BootConfirmation();
+        boot.begin(store.last().holders(), inputs);
         this.sources = new FleetRoutingInputSources(
                 inputs, store.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new CurrentRoutingQueries(this::routing, sources);
@@ -144,7 +145,7 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         this.routing = new ObservableValue<>(
                 first, (_, next) -> next.previous().results.hasChanged());
         this.handedOn = first;
-        this.filter = sources.filter.map(found -> new DockerFilterUpdater(found, this::routing, sources, events));
+        this.filter = sources.filter.map(found -> new DockerFilterUpdater(found, this::routing, boot, sources, events));
     }
 
     /** Returns the last decision. */

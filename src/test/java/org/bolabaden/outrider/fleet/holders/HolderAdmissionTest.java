@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.fleet.holders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.junit.jupiter.api.Test;
+
+/** Alder has booted, and held the shop before. Its routing has not decided since birch first answered. */
+class HolderAdmissionTest {
+    private static final NodeName ALDER = new NodeName("alder");
+    private static final NodeName BIRCH = new NodeName("birch");
+    private static final HolderRecord SHOP = held("shop", ALDER, 1);
+
+    private final HolderStep waiting = new HolderStep(
+            StoredHolders.of(StoredHolders.Knowledge.INFORMED, false, report(SHOP))
+                    .afterBoot(),
+            view(new PeerHolderReports(Map.of(), Set.of(), Set.of(BIRCH))),
+            new HolderCandidates(Map.of(), Map.of(), false, false),
+            Map.of());
+
+    private static HolderRecord held(String site, NodeName node, long term) {
+        return HolderRecord.first(
+                ClaimedPlace.route(site + ".example.org", rule(site)),
+                term,
+                new ApplicationCopyId(node, new ApplicationId(site + "@docker", Optional.of(site))),
+                CopyPolicy.OWN_DATA,
+                HolderRecord.State.HOLDS);
+    }
+
+    private static String rule(String site) {
+        return "Host(`" + site + ".example.org`)";
+    }
+
+    private static HolderReport report(HolderRecord... holders) {
+        return new HolderReport(List.of(holders), List.of(), Map.of(), Map.of(), List.of(), false);
+    }
+
+    private static FleetView view(PeerHolderReports reports) {
+        return new FleetView(ALDER, Set.of(BIRCH), Map.of(), reports, Map.of(), false, true);
+    }
+
+    private static FleetView birchKnows(HolderRecord... holders) {
+        return view(new PeerHolderReports(Map.of(BIRCH, Optional.of(report(holders))), Set.of(BIRCH), Set.of()));
+    }
+
+    private static boolean admits(HolderStep step, String site) {
+        return !new HolderAdmission(step)
+                .wouldRefuse(new HolderAdmission.Request(
+                        new ClaimedHost(site + ".example.org"),
+                        site + "@docker",
+                        rule(site),
+                        site,
+                        CopyPolicy.OWN_DATA,
+                        OwnData.NONE));
+    }
+
+    @Test
+    void theHolderWaitsForThePeersAnswerAndForNothingElse() {
+        HolderStep answered = waiting.afterFirstAnswers(birchKnows(SHOP));
+
+        assertThat(new HolderAdmission(waiting).awaitsFirstAnswers()).isTrue();
+        assertThat(admits(waiting, "shop")).isFalse();
+        assertThat(new HolderAdmission(answered).awaitsFirstAnswers()).isFalse();
+        assertThat(admits(answered, "shop")).isTrue();
+    }
+
+    @Test
+    void aCopyOfASiteThatThePeerHasBegunMeanwhileIsRefused() {
+        HolderStep answered = waiting.afterFirstAnswers(birchKnows(SHOP, held("blog", BIRCH, 1)));
+
+        assertThat(admits(answered, "blog")).isFalse();
+        assertThat(admits(answered, "wiki")).isTrue();
+    }
+
+    @Test
+    void theFirstAnswersDoNotOverruleALaterStep() {
+        HolderStep replaced = waiting.afterFirstAnswers(birchKnows(held("shop", BIRCH, 2)));
+
+        assertThat(replaced.afterFirstAnswers(birchKnows(SHOP))).isSameAs(replaced);
+        assertThat(admits(replaced, "shop")).isFalse();
+    }
+}
