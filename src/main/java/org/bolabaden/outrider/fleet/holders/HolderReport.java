@@ -3,9 +3,12 @@ package org.bolabaden.outrider.fleet.holders;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 
 /**
  * What a node tells its peers about holders.
@@ -25,6 +28,16 @@ public record HolderReport(
     /** The report of a node that knows no holder. */
     public static final HolderReport EMPTY =
             new HolderReport(List.of(), List.of(), Map.of(), Map.of(), List.of(), false);
+
+    /** Returns a copy without the records that other nodes hold at places which the earlier report lacks. */
+    public HolderReport withoutLearntSince(HolderReport earlier, NodeName self) {
+        Set<ClaimedPlace> known =
+                earlier.holders.stream().map(HolderRecord::place).collect(Collectors.toSet());
+        List<HolderRecord> kept = holders.stream()
+                .filter(holder -> holder.node().equals(self) || known.contains(holder.place()))
+                .toList();
+        return new HolderReport(kept, ranks, addresses, states, notes, unsure);
+    }
 
     /** Returns the records with the reader's names for the nodes. */
     Stream<HolderRecord> holdersAmong(Map<NodeName, String> nodes) {

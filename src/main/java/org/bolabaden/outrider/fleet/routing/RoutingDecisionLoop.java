@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.RoutesReportedHealthyToPeers;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeLivenessProbeTarget;
@@ -277,7 +278,11 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
             listeners.watch().run();
         }
         if (!Objects.equals(now.report(), before.report())) {
-            waiters.releaseAll();
+            NodeName self =
+                    now.running().registry().nameOf(now.running().settings().node());
+            if (now.report().isNewsAfter(before.report(), self)) {
+                waiters.releaseAll();
+            }
             listeners.peers().run();
         }
         if (!now.state().equals(before.state())) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +89,36 @@ class OwnDataHoldersTest {
                                 .contains("the volume shop_data at /data", "outrider.copies=pool")));
         first.runs = false;
         assertThat(writes()).containsOnly(NONE);
+    }
+
+    /** Returns the nodes that wake their peers because of the change. */
+    private List<DatabaseHost> withNewsAfter(Runnable change) {
+        Map<DatabaseHost, LocalRoutingReport> before = fleet.hosts.stream()
+                .collect(Collectors.toMap(host -> host, host -> host.decided().report()));
+        change.run();
+        return fleet.hosts.stream()
+                .filter(host ->
+                        host.decided().report().isNewsAfter(Objects.requireNonNull(before.get(host)), host.name))
+                .toList();
+    }
+
+    @Test
+    void aNewHolderIsAnnouncedByItsOwnNodeAloneAndItsEndByAll() {
+        up(1, "shop", "shop_data");
+
+        assertThat(withNewsAfter(() -> {
+                    Database blog = fleet.up(node(2), "blog", Database.UNLABELLED);
+                    blog.service = "blog";
+                    blog.ports = "9187";
+                    fleet.settle();
+                }))
+                .containsExactly(node(2));
+
+        node(1).powerOff();
+        fleet.pass(Duration.ofMinutes(1));
+        LocalRoutingReport before = node(3).decided().report();
+        forget(2);
+        assertThat(node(3).decided().report().isNewsAfter(before, node(3).name)).isTrue();
     }
 
     private boolean isConfirmedAtABoot(DatabaseHost host, DatabaseHost... answering) {

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
@@ -35,5 +36,14 @@ public record LocalRoutingReport(
     public LocalRoutingReport(
             Optional<NodeRoutes> routes, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
         this(routes, containers, ages, GoneReport.NONE, HolderReport.EMPTY, Optional.empty());
+    }
+
+    /**
+     * Returns true if the peers should hear of the change at once. The first record of a place is no such news unless
+     * this node holds it: the holder tells all peers itself, and each echo would cost every node a report and a decision.
+     */
+    public boolean isNewsAfter(LocalRoutingReport earlier, NodeName self) {
+        HolderReport told = holders.withoutLearntSince(earlier.holders, self);
+        return !new LocalRoutingReport(routes, containers, ages, gone, told, exposure).equals(earlier);
     }
 }
