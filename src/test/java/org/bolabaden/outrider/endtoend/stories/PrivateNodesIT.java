@@ -72,6 +72,7 @@ class PrivateNodesIT {
                 .run(alder.docker()
                         .container("bare", "traefik.enable=false", "outrider.http=bare.example.org:9000")
                         .publishedAt(9301));
+        alder.serveContainers(9301);
         PassthroughSites.publish(alder, "vault");
         alder.docker()
                 .run(
