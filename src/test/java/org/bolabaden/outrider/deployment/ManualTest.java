@@ -142,7 +142,7 @@ class ManualTest {
         }
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(directory.resolve(file + ".yaml"), version + text);
-        if (text.startsWith("# services.yaml, with haproxy.follow")) {
+        if (text.matches("(?s)# \\S*services.yaml, (with haproxy.follow|for outrider run --haproxy).*")) {
             Files.writeString(directory.resolve("watcher.yaml"), "haproxy: {follow: admin.sock}\n");
         }
         if (text.startsWith("# Add to /etc/bolabaden/services.yaml")) {
