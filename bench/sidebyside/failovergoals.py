@@ -58,9 +58,7 @@ def _judge_pause(median: float, earlier: Summary | None) -> Verdict:
     if not earlier:
         return Verdict(f"a median pause of at most {KNOWN_PAUSE} s", f"{median:.2f} s", median <= KNOWN_PAUSE)
     before = statistics.median(earlier.pauses)
-    return Verdict(
-        "a median pause no longer than the earlier build's", f"{median:.2f} against {before:.2f} s", median <= before
-    )
+    return Verdict("a median pause no longer than the earlier build's", f"{median:.2f} against {before:.2f} s", median <= before)
 
 
 def judge_libraries(subjects: dict[str, Summary]) -> Iterator[Verdict]:
