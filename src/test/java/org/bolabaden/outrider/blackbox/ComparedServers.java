@@ -122,6 +122,10 @@ final class ComparedServers implements AutoCloseable {
         return "applications " + health;
     }
 
+    boolean isFirstRedisPrimary() {
+        return redis.primary() == redis.redis().getFirst();
+    }
+
     /** Kills Redis' primary, and waits until the Sentinels have chosen the other server. */
     void failOver() {
         redis.awaitQuiet();

@@ -20,7 +20,8 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
  *
  * <p>Three HAProxies have the same hand-written file. One runs alone, one has an Outrider whose services.yaml lists the
  * servers, and one is followed by {@code --haproxy}. Whenever all have settled, each serves whatever the first serves.
- * The one exception is a kill beside HAProxy 2.6, for the servers of which the status has warned.
+ * The one exception is a kill beside HAProxy 2.6, for the servers of which the status has warned. And a file that
+ * checks no role keeps its replica out without Outrider, so it follows no failover until a reload.
  *
  * <p>In each round Outrider starts, and is then killed or stopped. Servers die, fall sick and recover before and after
  * that. {@code -Doutrider.alone.rounds=10} runs more rounds, and {@code -Doutrider.alone.seed=7} others.
@@ -34,6 +35,10 @@ public final class FixedKinds {
     // In these kinds, no check of HAProxy's can undo what Outrider has to set.
     private static final Set<String> BEYOND_CHECKS =
             Set.of("no-check", "weight-zero", "redis-no-check", "redis-rise-one", "redis-fast-check", "redis-tracking");
+
+    // In these kinds, HAProxy alone gives the replica sessions while the primary lives.
+    private static final Set<String> WITHOUT_ROLE =
+            Set.of("redis-no-check", "redis-rise-one", "redis-fast-check", "redis-named-by-address");
 
     private FixedKinds() {}
 
@@ -140,11 +145,28 @@ public final class FixedKinds {
                 }
             }
             story.add(kill ? "Outrider is killed" : "Outrider stops");
+            sides.forEach(this::assertThatNoReplicaGetsWrites);
             story.add(servers.changeApplications(random));
             failOver();
             if (random.nextInt(4) == 0) {
                 reload();
             }
+        }
+
+        private void assertThatNoReplicaGetsWrites(Side side) {
+            Set<String> kinds = new HashSet<>(WITHOUT_ROLE);
+            if (!servers.isFirstRedisPrimary()) {
+                kinds.add("redis-backup");
+            }
+            await().alias("options " + side.options() + ", after " + story)
+                    .atMost(Sidecar.TIMEOUT)
+                    .pollInterval(Duration.ofMillis(700))
+                    .during(SETTLED)
+                    .untilAsserted(() -> {
+                        Map<String, Set<String>> found = side.ours().answers();
+                        assertThat(kinds).allMatch(kind -> found.get(kind).equals(Set.of(ComparedHaproxy.WRITTEN)));
+                    });
+            side.excused().addAll(kinds);
         }
 
         private void failOver() {

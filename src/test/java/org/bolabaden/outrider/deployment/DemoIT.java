@@ -146,7 +146,7 @@ class DemoIT {
                 .contains(withoutMeasurements(shown("tour").getFirst()), withoutMeasurements(shown.getFirst()));
         assertThat(printed())
                 .contains("node2 serves all clients", "4 steps passed")
-                .containsPattern(" [1-9]\\d* of \\d+ writes failed");
+                .containsPattern(" [0-3] of \\d+ writes failed");
         assertThatTheClientsWereTimed();
         String elected = printed().replaceFirst("(?s).*node(\\d) takes all writes.*", "$1");
         assertThat(directory.resolve("node" + elected + "/redis.log")).content().contains("MASTER MODE enabled");

@@ -44,7 +44,15 @@ record PrimaryOrders(boolean ofUser, ActualState actual, HealthCheckTypeDetector
         if (now == null || row == null || row.tracks() || now.agentConfigured() || !now.checkedWhereItServes()) {
             return false;
         }
+        // The only backup gets no session while the primary lives, and HAProxy alone turns to it when that dies.
+        if (row.backup() && actual.servers().keySet().stream().noneMatch(other -> isOtherBackup(other, ref))) {
+            return false;
+        }
         BackendSettings file = userFiles.settings().getOrDefault(ref.backend(), BackendSettings.UNREAD);
         return file.complete() ? !file.mayFindPrimary() : !now.checkConfigured() || checks.onlyConnect(now);
+    }
+
+    private boolean isOtherBackup(ServerRef other, ServerRef ref) {
+        return other.backend().equals(ref.backend()) && !other.equals(ref) && actual.backup(other);
     }
 }
