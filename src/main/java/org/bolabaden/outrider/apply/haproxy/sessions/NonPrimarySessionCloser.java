@@ -193,7 +193,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
     private SessionShutdownSchedule.Search search(SinglePrimaryBackends pools) {
         CurrentWorkerSessions.@Nullable Found found = inCurrent(pools);
         OldWorkerClient.Found others = old.cut(
-                // An old worker never learns of a new primary, so nobody should wait there.
+                // Connections that wait for a primary are cut too, since an old worker never learns of a new one.
                 server -> stale(server) || server.server().equals(ServerRef.WAITING),
                 found == null ? 0 : found.pid(),
                 found != null);
