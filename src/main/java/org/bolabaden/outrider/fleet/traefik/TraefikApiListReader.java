@@ -42,6 +42,7 @@ public final class TraefikApiListReader {
     private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|!HostRegexp|HostRegexp\\(`\\^[^(]");
     // Up to this number of routers, reading them all costs no more than one request for each provider.
     private static final int FEW = 200;
+    private static final int MAX_READINGS = 10;
     private static final Duration BETWEEN_WHOLE_READS = Duration.ofMinutes(2);
     // The time until Traefik has loaded a changed file: its providersThrottleDuration, plus reading a large directory.
     private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
@@ -100,6 +101,20 @@ public final class TraefikApiListReader {
      * @throws IOException when any list cannot be read, since a partial configuration is of no use
      */
     public TraefikConfig read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates)
+            throws IOException {
+        TraefikConfig read = readOnce(api, overview, templates);
+        // The lists come one by one, so a container that stops between two leaves a router with unknown access control.
+        for (int readings = 1; !read.isWhole() && readings < MAX_READINGS; readings++) {
+            TraefikConfig again = readOnce(api, overview, templates);
+            if (again.equals(read)) {
+                break;
+            }
+            read = again;
+        }
+        return read;
+    }
+
+    private TraefikConfig readOnce(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates)
             throws IOException {
         Lists http = http(api, overview, templates);
         ApiConfigParser.Lists tcp = overview.at("/tcp/routers/total").asInt() == 0

@@ -94,9 +94,7 @@ final class TraefikSnapshotReader {
         Optional<TraefikVersion> version = api.version();
         JsonNode overview = api.overview();
         TraefikConfig running = lists.read(api, overview, settings.templates());
-        if (!running.isWhole()) {
-            running = lists.read(api, overview, settings.templates());
-        }
+
         counts = Optional.of(overview);
         return new TraefikSnapshot(provided, Optional.of(running.withTlsOptionsOf(provided)), version);
     }

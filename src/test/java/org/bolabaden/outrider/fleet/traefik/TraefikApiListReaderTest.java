@@ -1,18 +1,32 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real Traefik with many routers of ours, read again and again. */
 @Tag("slow")
@@ -21,6 +35,70 @@ class TraefikApiListReaderTest {
         return Stream.of(names)
                 .map("\"%s\": {\"rule\": \"Host(`example.org`)\", \"service\": \"noop@internal\"}"::formatted)
                 .collect(Collectors.joining(",\n", "{\"http\": {\"routers\": {", " } } }"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/http/services", "/api/http/middlewares"})
+    void containersThatStopBetweenTwoListsLeaveNoRouterBehind(String secondList) throws Exception {
+        try (TraefikProcess traefik = TraefikProcess.traefik().rest().start();
+                HttpClient client = HttpClient.newHttpClient()) {
+            TraefikApi direct = TraefikApi.at(URI.create(traefik.apiUrl()));
+            Deque<String> running = new ArrayDeque<>(List.of("shop", "blog", "wiki"));
+            load(traefik, running);
+            HttpServer between = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            between.createContext("/", exchange -> {
+                if (exchange.getRequestURI().getPath().equals(secondList) && running.size() > 1) {
+                    running.pop();
+                    load(traefik, running);
+                }
+                byte[] body = client.sendAsync(
+                                HttpRequest.newBuilder(direct.base().resolve(exchange.getRequestURI()))
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofByteArray())
+                        .join()
+                        .body();
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+                exchange.close();
+            });
+            between.start();
+            try {
+                TraefikApi api = TraefikApi.at(
+                        URI.create("http://127.0.0.1:" + between.getAddress().getPort()));
+
+                var routers = new TraefikApiListReader()
+                        .read(api, api.overview(), List.of())
+                        .http()
+                        .routers();
+
+                assertThat(routers.keySet())
+                        .filteredOn(name -> name.endsWith("@rest"))
+                        .containsExactly("wiki@rest");
+            } finally {
+                between.stop(0);
+            }
+        }
+    }
+
+    private static void load(TraefikProcess traefik, Collection<String> names) {
+        ObjectNode all = JsonTrees.object();
+        for (String name : names) {
+            all.withObject("/http/routers/" + name)
+                    .put("rule", "Host(`" + name + "`)")
+                    .put("service", name)
+                    .putArray("middlewares")
+                    .add(name);
+            all.withObject("/http/middlewares/" + name + "/headers").put("frameDeny", true);
+            all.withArray("/http/services/" + name + "/loadBalancer/servers")
+                    .addObject()
+                    .put("url", "http://127.0.0.1:1");
+        }
+        assertThatCode(() -> traefik.put(all.toString())).doesNotThrowAnyException();
+        TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(api.list("http/middlewares"))
+                        .filteredOn(one -> one.path("provider").asText().equals("rest"))
+                        .hasSameSizeAs(names));
     }
 
     @Test

@@ -35,6 +35,17 @@ public record TraefikConfig(
             Map<String, Router> routers, Map<String, TraefikService> services, Map<String, Middleware> middlewares) {
         static final Routing EMPTY = new Routing(Map.of(), Map.of(), Map.of());
 
+        private boolean isWhole() {
+            return routers.values().stream()
+                    .filter(Router::enabled)
+                    .allMatch(router -> (router.service().isEmpty() || has(services, router.service()))
+                            && router.middlewares().stream().allMatch(name -> has(middlewares, name)));
+        }
+
+        private static boolean has(Map<String, ?> elements, String name) {
+            return name.endsWith("@internal") || elements.containsKey(name);
+        }
+
         /** Returns the services under which Traefik counts each router's requests, by the router's short name. */
         public Map<String, List<String>> countedServices() {
             Map<String, List<String>> counted = new HashMap<>();
@@ -116,16 +127,11 @@ public record TraefikConfig(
     }
 
     /**
-     * Returns false if a working router's service is missing: then a container came or went between two requests to the
-     * API.
+     * Returns false if a working router's service or middleware is missing: then a container came or went between two
+     * requests to the API.
      */
     public boolean isWhole() {
-        return http.routers().values().stream()
-                .filter(Router::enabled)
-                .map(Router::service)
-                .allMatch(service -> service.isEmpty()
-                        || service.endsWith("@internal")
-                        || http.services().containsKey(service));
+        return http.isWhole() && tcp.isWhole();
     }
 
     /** Indexes elements by name. If two have one name, the first counts. */
