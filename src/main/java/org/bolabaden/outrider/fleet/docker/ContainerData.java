@@ -114,17 +114,19 @@ final class ContainerData {
         };
     }
 
-    /** Returns true for a container that serves, as opposed to one that an operator runs to copy or restore files. */
+    /**
+     * Returns true for a container of an application, as opposed to one that an operator runs to copy files. A one-off
+     * is one too: it may only migrate an empty database.
+     */
     static boolean isApplication(JsonNode listed) {
-        return !isOneOff(listed)
-                && listed.path("Labels")
-                        .propertyStream()
-                        .map(Map.Entry::getKey)
-                        .anyMatch(label ->
-                                label.equals(SERVICE) || label.startsWith("traefik.") || label.startsWith("outrider."));
+        return listed.path("Labels")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .anyMatch(label ->
+                        label.equals(SERVICE) || label.startsWith("traefik.") || label.startsWith("outrider."));
     }
 
-    private static boolean isOneOff(JsonNode listed) {
+    static boolean isOneOff(JsonNode listed) {
         return label(listed, "com.docker.compose.oneoff").equalsIgnoreCase("true");
     }
 

@@ -1,31 +1,28 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.docker.DockerVolumes.History;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.files.StateFile;
-import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Keeps the {@link DockerVolumes} up to date, and those that began empty in {@code volumes.json} of the state
+ * Keeps the {@link DockerVolumes} up to date, and their history in {@code volumes.json} of the state
  * directory. Docker is asked only when a volume comes. Not thread-safe, but for {@link #expectedDataOf}.
  */
 final class DockerVolumeWatcher {
-    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "volumes");
+    private static final StateFile<History> FILE = StateFile.of(History.class, "volumes");
 
     /** Traefik's request for the list ends after five seconds. */
     private static final Duration FOR_THE_EVENTS = Duration.ofSeconds(3);
@@ -36,19 +33,16 @@ final class DockerVolumeWatcher {
     private final Path file;
     private final FailureReportingStateWriter writer;
     private final DockerVolumes volumes;
-    private Map<String, Instant> written;
+    private History written;
     private boolean outdated = true;
     private volatile DockerVolumes published;
     private volatile boolean follows;
-
-    @RegisterForReflection
-    private record Stored(Map<String, Instant> madeEmpty) implements JsonRecord {}
 
     DockerVolumeWatcher(Path stateDirectory, EventSink events) {
         this.file = stateDirectory.resolve("volumes.json");
         this.writer = new FailureReportingStateWriter(
                 events, "after a restart, a volume that was made anew would be taken for the earlier one");
-        this.written = FILE.readIfIntact(file, Stored::madeEmpty).orElse(Map.of());
+        this.written = FILE.readIfIntact(file, stored -> stored).orElse(History.NONE);
         this.volumes = new DockerVolumes(written);
         this.published = volumes.copy();
     }
@@ -100,7 +94,7 @@ final class DockerVolumeWatcher {
             case "destroy" -> volumes.destroyed(name);
             default -> {}
         }
-        published = volumes.copy();
+        publish();
     }
 
     /** Returns the data of the containers in Docker's list of all. */
@@ -114,13 +108,17 @@ final class DockerVolumeWatcher {
                 .valueStream()
                 .map(listed -> listed.path("Id").asText())
                 .collect(Collectors.toSet()));
-        Map<String, Instant> next = volumes.madeEmpty();
+        publish();
+        return new ContainerData(containers, volumes);
+    }
+
+    private void publish() {
+        History next = volumes.history();
         if (!next.equals(written) || writer.isBehind()) {
-            writer.write(() -> FILE.write(file, new Stored(new TreeMap<>(next))));
+            writer.write(() -> FILE.write(file, next));
             written = next;
         }
         published = volumes.copy();
-        return new ContainerData(containers, volumes);
     }
 
     /**

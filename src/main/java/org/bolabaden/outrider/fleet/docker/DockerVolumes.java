@@ -1,26 +1,31 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.holders.DataMount;
+import org.bolabaden.outrider.support.json.JsonRecord;
 
 /**
  * Follows this node's volumes: which of them are on its own disk, and which began empty. Not thread-safe.
  *
  * <p>Docker tells nothing of a volume's content, so its history decides. A volume <i>began empty</i> if an application
- * ran with it within {@link #SAME_COMMAND} of its creation, as under {@code docker compose up}. It is <i>prepared</i> if
- * it waited for longer, or once a helper container could write to it while no application ran with it. Of the volumes
+ * ran with it within {@link #SAME_COMMAND} of its creation, as under {@code docker compose up} or {@code run}. It is
+ * <i>prepared</i> if it waited for longer, or once a helper container could write to it while no application ran with
+ * it. That ends with the removal of the application that has run with it, which may go on elsewhere. Of the volumes
  * that were there before Outrider, neither is known.
  *
  * <p>A volume is new if the last list lacked it. Docker 20.10 sends {@code create} for existing volumes too, and its
@@ -36,29 +41,42 @@ final class DockerVolumes {
 
     private final Map<String, Optional<DataMount.Kind>> kinds = new HashMap<>();
     private final Map<String, Instant> madeEmpty;
-    private final Set<String> unused = new HashSet<>();
-    private final Set<String> prepared = new HashSet<>();
+    private final Map<String, Instant> unused;
+    private final Set<String> prepared;
+    private final Set<String> takenUp = new HashSet<>();
     private final Map<String, Set<String>> mountedBy = new HashMap<>();
     private Set<String> inUse = Set.of();
     private boolean listedBefore;
 
-    /** Starts with the volumes that an earlier process saw begin empty. */
-    DockerVolumes(Map<String, Instant> madeEmpty) {
-        this.madeEmpty = new HashMap<>(madeEmpty);
+    /**
+     * What outlasts a restart.
+     *
+     * @param unused since when each new volume waits for an application
+     */
+    @RegisterForReflection
+    record History(Map<String, Instant> madeEmpty, Map<String, Instant> unused, List<String> prepared)
+            implements JsonRecord {
+        static final History NONE = new History(Map.of(), Map.of(), List.of());
+    }
+
+    /** Starts with what an earlier process saw. */
+    DockerVolumes(History earlier) {
+        this.madeEmpty = new HashMap<>(earlier.madeEmpty());
+        this.unused = new HashMap<>(earlier.unused());
+        this.prepared = new HashSet<>(earlier.prepared());
     }
 
     /** Returns what one response of {@code GET /volumes} tells. */
     static DockerVolumes of(JsonNode response) {
-        DockerVolumes volumes = new DockerVolumes(Map.of());
+        DockerVolumes volumes = new DockerVolumes(History.NONE);
         volumes.listed(response, Instant.EPOCH);
         return volumes;
     }
 
     /** Returns a copy that knows the same of each volume, and may be changed by another thread. */
     DockerVolumes copy() {
-        DockerVolumes copy = new DockerVolumes(madeEmpty);
+        DockerVolumes copy = new DockerVolumes(history());
         copy.kinds.putAll(kinds);
-        copy.prepared.addAll(prepared);
         copy.listedBefore = listedBefore;
         return copy;
     }
@@ -72,8 +90,11 @@ final class DockerVolumes {
         return Optional.ofNullable(madeEmpty.get(name));
     }
 
-    Map<String, Instant> madeEmpty() {
-        return Map.copyOf(madeEmpty);
+    History history() {
+        return new History(
+                new TreeMap<>(madeEmpty),
+                new TreeMap<>(unused),
+                prepared.stream().sorted().toList());
     }
 
     boolean isPrepared(String name) {
@@ -98,19 +119,25 @@ final class DockerVolumes {
         for (JsonNode volume : response.path("Volumes")) {
             String name = volume.path("Name").asText();
             Optional<DataMount.Kind> kind = kind(name, volume);
-            if (listedBefore && !knows(name) && kind.equals(Optional.of(DataMount.Kind.VOLUME)) && isNew(volume, now)) {
-                madeEmpty.put(name, now);
-                unused.add(name);
+            if (!knows(name) && kind.equals(Optional.of(DataMount.Kind.VOLUME)) && isNew(volume, now)) {
+                if (listedBefore) {
+                    madeEmpty.put(name, now);
+                }
+                unused.put(name, now);
             }
             kinds.put(name, kind);
             names.add(name);
         }
-        Stream.of(kinds.keySet(), madeEmpty.keySet(), unused, prepared).forEach(known -> known.retainAll(names));
+        allKnown().forEach(known -> known.retainAll(names));
         listedBefore = true;
     }
 
     void destroyed(String name) {
-        Stream.of(kinds.keySet(), madeEmpty.keySet(), unused, prepared).forEach(known -> known.remove(name));
+        allKnown().forEach(known -> known.remove(name));
+    }
+
+    private Stream<Set<String>> allKnown() {
+        return Stream.of(kinds.keySet(), madeEmpty.keySet(), unused.keySet(), prepared, takenUp);
     }
 
     /** Records that a container has got the volume to write to. The next list of containers tells what it is. */
@@ -141,15 +168,34 @@ final class DockerVolumes {
             }
         });
         mountedBy.clear();
-        Set.copyOf(unused).stream()
-                .filter(name -> madeEmpty(name).orElseThrow().plus(SAME_COMMAND).isBefore(now))
-                .forEach(this::prepare);
-        unused.removeAll(inUse);
+        Map.copyOf(unused).forEach((name, since) -> {
+            if (since.plus(SAME_COMMAND).isBefore(now)) {
+                prepare(name);
+            }
+        });
+        unused.keySet().removeAll(inUse);
+        endPreparations(containers);
+    }
+
+    private void endPreparations(JsonNode containers) {
+        Set<String> leftBehind = new HashSet<>(takenUp);
+        containers
+                .valueStream()
+                .filter(listed -> ContainerData.isApplication(listed) && !ContainerData.isOneOff(listed))
+                .forEach(listed -> namesIn(listed).filter(prepared::contains).forEach(name -> {
+                    leftBehind.remove(name);
+                    if (ContainerState.isRunning(listed)) {
+                        takenUp.add(name);
+                    }
+                }));
+        prepared.removeAll(leftBehind);
+        takenUp.removeAll(leftBehind);
     }
 
     private void prepare(String name) {
         madeEmpty.remove(name);
         unused.remove(name);
+        takenUp.remove(name);
         prepared.add(name);
     }
 

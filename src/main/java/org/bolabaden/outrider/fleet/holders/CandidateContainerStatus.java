@@ -15,7 +15,9 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
         /** The container was served while other nodes had another holder, or may have had one. */
         SERVED_TOO,
         /** The container has an empty or unrelated volume where the holder has had its data. */
-        EMPTY
+        EMPTY,
+        /** The container has held the place and is removed, although Traefik still has its router. It is no rival. */
+        REMOVED
     }
 
     boolean says(Kind expected, ClaimedPlace at, HolderCandidate candidate) {

@@ -37,6 +37,8 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
         boolean holds = holder.id().covers(note.id());
         return switch (note.kind()) {
             case RUNS, EMPTY -> false;
+            case REMOVED ->
+                step.candidates().at(note.place()).anyMatch(own -> note.id().covers(own.id()) && lingers(own));
             case REFUSED -> !holds && !step.candidates().hasLeft(holder, note.id());
             case SERVED_TOO ->
                 (!holds || step.stored().isUnsure())
@@ -61,6 +63,7 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
             case EMPTY -> own.exists() && holder.lacksData(own);
+            case REMOVED -> holder.state() == HolderRecord.State.REMOVED && holder.is(own) && lingers(own);
             case REFUSED ->
                 own.runs()
                         && step.candidates().isRival(holder, own)
@@ -69,6 +72,10 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
                 holder.state() == HolderRecord.State.HOLDS
                         && (step.refuses(holder, own) ? wasServed(holder, own) : isServedAlone(holder, own));
         };
+    }
+
+    private static boolean lingers(HolderCandidate own) {
+        return own.exists() && own.container().isEmpty();
     }
 
     /**

@@ -21,7 +21,7 @@ public record DataMount(Kind kind, String source, String path, String service, O
         ANONYMOUS
     }
 
-    /** Returns true if this is the other's data, or a copy of it. A volume that was made anew only has its name. */
+    /** Returns true if this is the data of an earlier mount on its node. A volume that was made anew only has its name. */
     boolean continues(DataMount earlier) {
         return source.equals(earlier.source) && (madeEmpty.isEmpty() || madeEmpty.equals(earlier.madeEmpty));
     }

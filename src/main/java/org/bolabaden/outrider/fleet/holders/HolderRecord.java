@@ -143,7 +143,9 @@ public record HolderRecord(
     boolean lacksData(HolderCandidate candidate) {
         return copyPolicy.isSingle()
                 && candidate.copyPolicy().isSingle()
-                && (candidate.notedEmpty() || data.missingIn(candidate.data()).isPresent());
+                && (candidate.notedEmpty()
+                        || data.missingIn(candidate.data(), candidate.node().equals(node()))
+                                .isPresent());
     }
 
     boolean hasRouterOf(HolderCandidate candidate) {

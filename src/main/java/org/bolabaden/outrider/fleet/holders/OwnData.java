@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -63,19 +64,22 @@ public record OwnData(List<DataMount> mounts, Set<String> prepared) {
     /**
      * Returns the mount of this data in whose place a successor has an empty volume, or an unrelated one. Docker tells
      * nothing of a directory's content, so a bind mount is taken to have the data.
+     *
+     * @param onSameNode false if the successor is on another node, where a volume's name says nothing
      */
-    Optional<DataMount> missingIn(OwnData successor) {
-        if (successor.isEmpty() || mounts.equals(successor.mounts)) {
+    Optional<DataMount> missingIn(OwnData successor, boolean onSameNode) {
+        if (successor.isEmpty() || (onSameNode && mounts.equals(successor.mounts))) {
             return Optional.empty();
         }
+        BiPredicate<DataMount, DataMount> continues = (mount, old) -> onSameNode && mount.continues(old);
         return mounts.stream()
                 .filter(old -> old.kind() != DataMount.Kind.ANONYMOUS)
-                .filter(old -> successor.mounts.stream().noneMatch(mount -> mount.continues(old)))
+                .filter(old -> successor.mounts.stream().noneMatch(mount -> continues.test(mount, old)))
                 .filter(old -> successor.mounts.stream()
                         .anyMatch(mount -> mount.overlaps(old)
                                 && mount.kind() != DataMount.Kind.BIND
                                 && !successor.prepared.contains(mount.source())
-                                && mounts.stream().noneMatch(mount::continues)))
+                                && mounts.stream().noneMatch(other -> continues.test(mount, other))))
                 .findFirst();
     }
 }

@@ -27,7 +27,6 @@ final class Copy {
     private List<Application> runningAtPowerOff = List.of();
     private Duration pause = Duration.ZERO;
     private int containersMade;
-    private boolean mayHaveBeenFilled;
 
     Copy(Project project, FleetNode node, String folder, Writes writes) {
         this.project = project;
@@ -52,11 +51,6 @@ final class Copy {
 
     boolean isRunning() {
         return replicas.stream().anyMatch(Application::isRunning);
-    }
-
-    /** Returns true if another container than the application's has had its volume, as in a restore. */
-    boolean mayHaveBeenFilled() {
-        return mayHaveBeenFilled;
     }
 
     void create() {
@@ -134,7 +128,7 @@ final class Copy {
 
     /** As {@code compose run}, which also starts the service's dependencies. */
     void startOneOff() {
-        mayHaveBeenFilled = true;
+
         createWhatItNeeds();
         database.ifPresent(application -> call(application::start));
         oneOff = Optional.of(front("%s-%s-run-%d".formatted(folder, project, containersMade), true));
@@ -152,7 +146,7 @@ final class Copy {
             runTar(Kind.volume(folder).readOnly());
             other.runTar(Kind.volume(other.folder));
         }
-        other.mayHaveBeenFilled = true;
+
         writes.copy(toString(), other.toString());
     }
 

@@ -51,6 +51,35 @@ class OwnDataIT {
         }
     }
 
+    @Test
+    void aMoveThatOvertakesTraefikCanBeTakenBackWithoutACommand() throws IOException {
+        try (Fleet fleet = Fleet.installed(directory, 2)) {
+            Project project = project(Kind.BIND);
+            Writes taken = new Writes();
+            List<Copy> copies = fleet.nodes().stream()
+                    .map(node -> new Copy(project, node, project.name(), taken))
+                    .toList();
+            Markers markers = new Markers(fleet);
+            copies.getFirst().up();
+            fleet.start();
+            fleet.nodes().forEach(node -> writers.add(new Writer(fleet, project, node)));
+            awaitAnswers(_ -> true, fleet.node(1));
+
+            for (int move = 0; move < 4; move++) {
+                Copy here = copies.get(move % 2);
+                Copy there = copies.get((move + 1) % 2);
+                there.create();
+                markers.awaitHeard((_, _) -> true);
+                here.down();
+                here.copyDataTo(there);
+                there.up();
+                awaitAnswers(_ -> true, there.node());
+            }
+
+            assertThat(taken.firstFault()).isEmpty();
+        }
+    }
+
     private static Project project(Kind kind) {
         return new Project(kind, kind.ordinal());
     }

@@ -19,8 +19,10 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
  * <ul>
  *   <li>A second copy starts on a node that has never heard of the first, as on the other side of a partition. To that
  *       node it is a lone container, which must be served.
- *   <li>After the data's container was removed, a copy starts with a bind, or with a volume that a one-off container
- *       or an earlier move has written. Docker does not show what they hold, so this looks like a move.
+ *   <li>After the data's container was removed, a copy starts with a bind. Docker does not show what it holds,
+ *       so this looks like a move.
+ *   <li>A database gets an empty volume at its published port while a node cannot hear of that. Its HAProxy connects
+ *       to the port itself.
  *   <li>A copy starts while its node's Outrider is stopped. Traefik then serves new containers by design.
  * </ul>
  *
@@ -43,6 +45,7 @@ final class Owner {
     private Optional<Copy> destination = Optional.empty();
     private boolean hadRival;
     private boolean isDataDeleted;
+    private boolean allListen;
 
     Owner(Project project, List<FleetNode> nodes, RandomGenerator random) {
         this.project = project;
@@ -83,9 +86,11 @@ final class Owner {
                     });
         }
         copies.forEach(Copy::endOneOff);
+        allListen = trouble.type() == Trouble.Type.NONE;
     }
 
     Step draw(Trouble trouble) {
+        allListen &= trouble.type() == Trouble.Type.NONE;
         Duration pace = PACES.get(random.nextInt(PACES.size()));
         copies.forEach(copy -> copy.paced(pace));
         List<Step> steps = new ArrayList<>(List.of(new Step(1, "nothing", () -> {})));
@@ -130,7 +135,10 @@ final class Owner {
         if (project.kind() == Kind.DATABASE) {
             steps.add(step(2, "update the database of", copy, copy::updateDatabase));
         }
-        if (copy == home && project.kind().hasOwnVolume() && !isDataDeleted) {
+        if (copy == home
+                && project.kind().hasOwnVolume()
+                && !isDataDeleted
+                && (project.kind() != Kind.TCP || allListen)) {
             steps.add(step(1, "down --volumes, up", copy, this::recreateEmpty));
         }
         return steps;
@@ -138,8 +146,7 @@ final class Owner {
 
     private List<Step> stepsOfASecondCopy(Copy copy) {
         List<Step> steps = new ArrayList<>();
-        boolean evidentlyLacksTheData =
-                project.kind().hasOwnVolume() && knowTheProject.contains(copy.node()) && !copy.mayHaveBeenFilled();
+        boolean evidentlyLacksTheData = project.kind().hasOwnVolume() && knowTheProject.contains(copy.node());
         if (knowTheContainer.contains(copy.node()) || evidentlyLacksTheData) {
             steps.add(step(home.exists() ? 2 : 6, "up", copy, () -> startRival(copy::up)));
             steps.add(step(1, "run", copy, () -> startRival(copy::startOneOff)));

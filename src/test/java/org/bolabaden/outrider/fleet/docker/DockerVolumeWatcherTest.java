@@ -61,9 +61,13 @@ class DockerVolumeWatcherTest {
     }
 
     private OwnData startApplication() {
+        return start("False");
+    }
+
+    private OwnData start(String oneOff) {
         containers.removeAll();
         ObjectNode entry = containers.addObject().put("Id", "db").put("State", "running");
-        entry.putObject("Labels").put("com.docker.compose.service", "db");
+        entry.putObject("Labels").put("com.docker.compose.service", "db").put("com.docker.compose.oneoff", oneOff);
         entry.putArray("Mounts")
                 .addObject()
                 .put("Type", "volume")
@@ -150,6 +154,49 @@ class DockerVolumeWatcherTest {
     void oneThatHasWaitedForItsContainerIsPrepared() {
         createVolume();
         now = now.plusSeconds(16);
+
+        assertThat(startApplication().prepared()).containsExactly(VOLUME);
+    }
+
+    @Test
+    void aRestartOfOutriderDuringAMoveLosesNoPreparation() {
+        createVolume();
+        watcher = new DockerVolumeWatcher(state, _ -> {});
+        now = now.plusSeconds(16);
+        removeApplication();
+        watcher = new DockerVolumeWatcher(state, _ -> {});
+
+        assertThat(startApplication().prepared()).containsExactly(VOLUME);
+    }
+
+    @Test
+    void aPreparationOutlastsAnUpdateAndEndsWithTheApplicationsRemoval() {
+        createVolume();
+        tell("mount", "tar", true);
+        startApplication();
+        assertThat(startApplication().prepared()).containsExactly(VOLUME);
+
+        removeApplication();
+
+        assertThat(startApplication().prepared()).isEmpty();
+    }
+
+    @Test
+    void aOneOffOfTheApplicationPreparesNoVolume() {
+        createVolume();
+        start("True");
+        removeApplication();
+        now = now.plusSeconds(16);
+
+        assertThat(startApplication().prepared()).isEmpty();
+    }
+
+    @Test
+    void aOneOffEndsNoPreparation() {
+        createVolume();
+        tell("mount", "tar", true);
+        start("True");
+        removeApplication();
 
         assertThat(startApplication().prepared()).containsExactly(VOLUME);
     }

@@ -6,13 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /** Gives the simulation the reader of Outrider's own labels, which is not public. */
 public final class SimulatedDocker {
-    private final DockerVolumes volumes = new DockerVolumes(Map.of());
+    private final DockerVolumes volumes = new DockerVolumes(DockerVolumes.History.NONE);
     private final ObjectNode listed = JsonTrees.object();
 
     /** Creates a Docker without volumes, whose history outlasts a restart of Outrider. */
@@ -33,7 +32,9 @@ public final class SimulatedDocker {
         volumes.destroyed(name);
     }
 
-    public void copyInto(String name) {
+    /** Does what {@code docker run -v} with tar does, which makes the volume unless it is there. */
+    public void copyInto(String name, Instant now) {
+        createVolume(name, now);
         volumes.mounted(name, "tar");
     }
 

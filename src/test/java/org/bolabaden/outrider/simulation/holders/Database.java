@@ -35,7 +35,8 @@ final class Database {
         this.host = host;
         this.project = project;
         this.copies = copies;
-        this.volume = copies.equals(UNLABELLED) ? "shop_data" : "";
+        // A renamed project, which has an x more, keeps its volume.
+        this.volume = copies.equals(UNLABELLED) ? project.replaceFirst("x+$", "") + "_data" : "";
         this.published = published;
     }
 

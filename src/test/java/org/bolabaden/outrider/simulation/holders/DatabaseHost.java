@@ -102,7 +102,7 @@ final class DatabaseHost {
     }
 
     void copyInto(String volume) {
-        docker.copyInto(volume);
+        docker.copyInto(volume, now());
     }
 
     void startOutrider() {

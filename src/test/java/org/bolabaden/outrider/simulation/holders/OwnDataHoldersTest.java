@@ -196,6 +196,36 @@ class OwnDataHoldersTest {
     }
 
     @Test
+    void aVolumeThatAnEarlierMoveHasLeftBehindGetsNoWrite() {
+        Database container = up(1, "shop", "shop_data");
+        for (int target : List.of(2, 3)) {
+            node(target).createVolume("shop_data");
+            down(container);
+            node(target).copyInto("shop_data");
+            container = up(target, "shop", "shop_data");
+        }
+        down(container);
+
+        up(2, "shop", "shop_data");
+
+        assertThat(writes()).containsOnly(NONE);
+    }
+
+    @Test
+    void aVolumeOfTheSameNameThatNoOutriderHasSeenComeGetsNoWriteOnAnotherNode() {
+        down(up(1, "shop", "shop_data"));
+
+        Database second = fleet.up(node(2), "shop", Database.UNLABELLED);
+        second.volume = "shop_data";
+        second.ports = "5432";
+        second.hasSite = true;
+
+        assertThat(writes()).containsOnly(NONE);
+        forget(3);
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @Test
     void aRenameWithACopyOfTheVolumeNeedsNoCommand() {
         down(up(1, "shop", "shop_data"));
         node(1).createVolume("store_data");

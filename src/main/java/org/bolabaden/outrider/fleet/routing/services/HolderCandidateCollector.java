@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -129,7 +130,11 @@ public record HolderCandidateCollector(
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
+        ApplicationCopyId id = new ApplicationCopyId(node, application);
+        Predicate<CandidateContainerStatus.Kind> noted =
+                kind -> own.isEmpty() && notes.stream().anyMatch(one -> one.says(kind, id));
         boolean over = note.filter(one -> one.reason() == GoneReason.REMOVED).isPresent()
+                || noted.test(CandidateContainerStatus.Kind.REMOVED)
                 || (ended.isPresent() && gone.hasForgotten(node, key))
                 || own.filter(states -> states.isOfOneOff(key.requester(), key.host()))
                         .isPresent();
@@ -137,14 +142,13 @@ public record HolderCandidateCollector(
                 ? HolderCandidate.Presence.CREATED
                 : HolderCandidate.Presence.STOPPED;
         HolderCandidate.Presence presence = stopped.isPresent() ? idle : HolderCandidate.Presence.RUNS;
-        ApplicationCopyId id = new ApplicationCopyId(node, application);
         return new HolderCandidate(
                 claim,
                 id,
                 over ? HolderCandidate.Presence.ENDED : presence,
                 own.flatMap(states -> states.of(claim.place(), application)).map(ContainerState::container),
                 own.map(states -> states.dataOf(claim.place(), application)).orElse(OwnData.NONE),
-                own.isEmpty() && notes.stream().anyMatch(one -> one.says(CandidateContainerStatus.Kind.EMPTY, id)),
+                noted.test(CandidateContainerStatus.Kind.EMPTY),
                 ended);
     }
 
