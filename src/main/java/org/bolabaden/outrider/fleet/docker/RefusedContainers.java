@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
  * What the {@link DockerFilter} keeps from Traefik. Immutable.
  *
  * <p>A refused container is listed by its name, so that it stays refused if it is recreated while Outrider is stopped.
- * Labels are listed by the id, because they fit only the container that they were made for.
+ * It is listed by its id too, because Compose renames it in an update, and labels fit only the container that they were
+ * made for.
  *
  * @param entries those of the filter's map, whose keys are explained in the filter's haproxy.cfg
  */
@@ -34,7 +35,7 @@ public record RefusedContainers(Map<String, String> entries) {
         Map<String, String> entries = new TreeMap<>();
         refused.forEach(one -> {
             entries.put(nameOf(one.getKey()), HIDDEN);
-            one.getValue().ifPresent(labels -> entries.put(one.getKey().id(), labels));
+            entries.put(one.getKey().id(), one.getValue().orElse(HIDDEN));
         });
         return new RefusedContainers(entries);
     }
@@ -53,7 +54,7 @@ public record RefusedContainers(Map<String, String> entries) {
     }
 
     public boolean has(ListedContainer container) {
-        return entries.containsKey(nameOf(container));
+        return entries.containsKey(nameOf(container)) || entries.containsKey(container.id());
     }
 
     /** Returns true if Traefik sees the container in the same way with either list. */

@@ -215,7 +215,7 @@ class RefusedContainersIT {
         fleet.nodes().forEach(node -> node.outrider().stop());
         alder.docker().remove("diary-2");
         alder.docker().run(container(alder, "diary", "diary-2", "diary2"));
-
+        alder.docker().rename("cache-2", "cache-renamed");
         for (FleetNode node : fleet.nodes()) {
             awaitReading(node);
             node.installed().program("docker-filter").restart();
@@ -228,6 +228,7 @@ class RefusedContainersIT {
         assertThat(takersDuring(alder, local, () -> {})).containsExactlyInAnyOrderElementsOf(local);
         assertThat(takersDuring(birch, List.of("notes", "cards", "store", "notes.birch"), () -> {}))
                 .containsExactlyInAnyOrder("notes", "cards", "store", "notes-2");
+        alder.docker().rename("cache-renamed", "cache-2");
         assertThat(takersDuring(alder, local, () -> {
                     fleet.nodes().forEach(node -> node.outrider().start());
                     awaitCauses(alder, "the container cache-2 on alder is denied traffic");

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.endtoend.writes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,6 +11,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.Reports;
 
 /**
  * Types one drawn command a round for one project, and knows where the project's data is. The project has a folder on
@@ -23,7 +26,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
  *       so this looks like a move.
  *   <li>A database gets an empty volume at its published port while a node cannot hear of that. Its HAProxy connects
  *       to the port itself.
- *   <li>A copy starts while its node's Outrider is stopped. Traefik then serves new containers by design.
+ *   <li>A copy starts while its node's Outrider is stopped, or not ready yet. Traefik then serves new containers by design.
  * </ul>
  *
  * <p>Only a project that never had a second copy moves, because the others need {@code outrider forget}.
@@ -148,8 +151,8 @@ final class Owner {
         List<Step> steps = new ArrayList<>();
         boolean evidentlyLacksTheData = project.kind().hasOwnVolume() && knowTheProject.contains(copy.node());
         if (knowTheContainer.contains(copy.node()) || evidentlyLacksTheData) {
-            steps.add(step(home.exists() ? 2 : 6, "up", copy, () -> startRival(copy::up)));
-            steps.add(step(1, "run", copy, () -> startRival(copy::startOneOff)));
+            steps.add(step(home.exists() ? 2 : 6, "up", copy, () -> startRival(copy, copy::up)));
+            steps.add(step(1, "run", copy, () -> startRival(copy, copy::startOneOff)));
         }
         if (!hadRival && !isDataDeleted && home.isRunning() && copy != copiedFolder) {
             steps.add(step(3, "create, to move to", copy, () -> prepareMove(copy)));
@@ -181,13 +184,20 @@ final class Owner {
         }
     }
 
+    private static void awaitOutrider(Copy copy) {
+        Reports.eventually(() ->
+                assertThat(copy.node().outrider().get("/health/ready").status()).isEqualTo(200));
+    }
+
     private void recreateEmpty() {
+        awaitOutrider(home);
         home.downWithVolumes();
         isDataDeleted = true;
         home.up();
     }
 
-    private void startRival(Runnable command) {
+    private void startRival(Copy copy, Runnable command) {
+        awaitOutrider(copy);
         hadRival = true;
         command.run();
     }
