@@ -175,12 +175,19 @@ record HolderRules(
         return candidates
                 .at(holder.place())
                 .filter(candidate -> holder.hasEnded() && candidate.exists() && !holder.is(candidate))
-                .filter(candidate -> !holder.lacksData(candidate))
+                .filter(candidate -> !holder.lacksData(candidate) && !hasUnknownData(holder, candidate))
                 .filter(candidate -> !candidates.isRival(holder, candidate)
                         || (candidate.lives()
                                 && !wasRefused(holder, candidate)
                                 && !candidates.waitsForACopy(holder, candidate)))
                 .min(Comparator.comparing(candidate -> !holder.hasCopy(candidate)));
+    }
+
+    /** Traefik may have a router before Docker has told of its container, and keeps it for a moment after the removal. */
+    private boolean hasUnknownData(HolderRecord holder, HolderCandidate candidate) {
+        return !holder.data().isEmpty()
+                && candidate.node().equals(fleet.self())
+                && removedHere.test(holder.place(), candidate.id());
     }
 
     private boolean wasRefused(HolderRecord holder, HolderCandidate candidate) {

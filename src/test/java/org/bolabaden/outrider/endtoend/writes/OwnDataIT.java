@@ -80,6 +80,30 @@ class OwnDataIT {
         }
     }
 
+    @Test
+    void aRefusedEmptyCopyDoesNotBecomeTheHolderByBeingRemoved() throws IOException {
+        try (Fleet fleet = Fleet.installed(directory, 2)) {
+            Project project = project(Kind.VOLUME);
+            Writes taken = new Writes();
+            Copy first = new Copy(project, fleet.node(1), project.name(), taken);
+            Copy empty = new Copy(project, fleet.node(2), project.name(), taken);
+            Markers markers = new Markers(fleet);
+            first.up();
+            fleet.start();
+            fleet.nodes().forEach(node -> writers.add(new Writer(fleet, project, node)));
+            awaitAnswers(_ -> true, fleet.node(1));
+
+            for (Runnable command : List.<Runnable>of(
+                    first::down, empty::up, empty::down, empty::up, empty::update, empty::down, first::up)) {
+                command.run();
+                markers.awaitHeard((_, _) -> true);
+            }
+
+            awaitAnswers(_ -> true, fleet.node(1));
+            assertThat(taken.firstFault()).isEmpty();
+        }
+    }
+
     private static Project project(Kind kind) {
         return new Project(kind, kind.ordinal());
     }

@@ -29,7 +29,8 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
  *   <li>A copy starts while its node's Outrider is stopped, or not ready yet. Traefik then serves new containers by design.
  * </ul>
  *
- * <p>Only a project that never had a second copy moves, because the others need {@code outrider forget}.
+ * <p>Only a project that never had a second copy moves, because the others need {@code outrider forget}. So does a move whose
+ * new copy starts before its node hears the old one again.
  */
 final class Owner {
     /** A command. It is drawn in proportion to its weight. */
@@ -48,7 +49,7 @@ final class Owner {
     private Optional<Copy> destination = Optional.empty();
     private boolean hadRival;
     private boolean isDataDeleted;
-    private boolean allListen;
+    private Optional<Trouble> lastRound = Optional.empty();
 
     Owner(Project project, List<FleetNode> nodes, RandomGenerator random) {
         this.project = project;
@@ -89,18 +90,20 @@ final class Owner {
                     });
         }
         copies.forEach(Copy::endOneOff);
-        allListen = trouble.type() == Trouble.Type.NONE;
+        lastRound = Optional.of(trouble);
     }
 
     Step draw(Trouble trouble) {
-        allListen &= trouble.type() == Trouble.Type.NONE;
+
         Duration pace = PACES.get(random.nextInt(PACES.size()));
         copies.forEach(copy -> copy.paced(pace));
         List<Step> steps = new ArrayList<>(List.of(new Step(1, "nothing", () -> {})));
         if (destination.isPresent()) {
             steps.addAll(stepsOfAMove(destination.get(), trouble));
         } else {
-            copies.stream().filter(copy -> trouble.works(copy.node())).forEach(copy -> steps.addAll(steps(copy)));
+            copies.stream()
+                    .filter(copy -> trouble.works(copy.node()))
+                    .forEach(copy -> steps.addAll(steps(copy, trouble)));
         }
         List<Step> lots = steps.stream()
                 .flatMap(step -> Stream.generate(() -> step).limit(step.weight()))
@@ -109,9 +112,9 @@ final class Owner {
         return new Step(drawn.weight(), "%s (%d ms a call)".formatted(drawn.words(), pace.toMillis()), drawn.action());
     }
 
-    private List<Step> steps(Copy copy) {
+    private List<Step> steps(Copy copy, Trouble trouble) {
         if (copy.exists()) {
-            return stepsWithContainers(copy);
+            return stepsWithContainers(copy, trouble.type() == Trouble.Type.NONE && isSettled(trouble));
         }
         if (copy == home) {
             return List.of(step(12, "up", copy, copy::up));
@@ -121,7 +124,12 @@ final class Owner {
                 : List.of(step(copy == copiedFolder ? 1 : 6, "up", copy, copy::up));
     }
 
-    private List<Step> stepsWithContainers(Copy copy) {
+    /** Returns true if the nodes have had a round to hear each other again. */
+    private boolean isSettled(Trouble trouble) {
+        return lastRound.equals(Optional.of(trouble));
+    }
+
+    private List<Step> stepsWithContainers(Copy copy, boolean allListen) {
         List<Step> steps = new ArrayList<>(
                 List.of(step(2, "update", copy, copy::update), step(2, "down", copy, () -> down(copy))));
         if (!copy.isRunning()) {
@@ -171,7 +179,7 @@ final class Owner {
         }
         return List.of(
                 step(4, "down, and copy the data to", there, () -> leaveFor(there)),
-                step(4, "down, copy the data to, and up", there, () -> {
+                step(isSettled(trouble) ? 4 : 0, "down, copy the data to, and up", there, () -> {
                     leaveFor(there);
                     arrive();
                 }));
