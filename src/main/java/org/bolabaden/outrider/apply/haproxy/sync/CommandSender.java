@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.CurrentWorkerSessions;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
@@ -16,6 +15,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeReply;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 
 /**
@@ -27,8 +28,10 @@ final class CommandSender {
     private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
     private final AddServerCommandBuilder additions;
-    private final ForcedDownServers holds;
-    private final Consumer<RuntimeApiCommand> carriedOut;
+    private final ServerRecords records;
+    private final Ticker ticker;
+    // A busy HAProxy may carry these out after our timeout.
+    private final Set<RuntimeApiCommand> unanswered = new HashSet<>();
     private final Map<ServerRef, Integer> counted = new HashMap<>();
     private final Set<String> fixedWeights = new HashSet<>();
     // The servers whose checks we have paused while they are being removed.
@@ -41,14 +44,14 @@ final class CommandSender {
             ReconcileMetricsListener listener,
             RejectedCommands rejected,
             AddServerCommandBuilder additions,
-            ForcedDownServers holds,
-            Consumer<RuntimeApiCommand> carriedOut) {
+            ServerRecords records,
+            Ticker ticker) {
         this.socket = socket;
         this.listener = listener;
         this.rejected = rejected;
         this.additions = additions;
-        this.holds = holds;
-        this.carriedOut = carriedOut;
+        this.records = records;
+        this.ticker = ticker;
     }
 
     Set<String> fixedWeights() {
@@ -88,8 +91,40 @@ final class CommandSender {
         fixedWeights.clear();
     }
 
+    /** Records the unanswered commands whose effect this reading shows. */
+    void confirm(ActualState actual) {
+        unanswered.stream()
+                .filter(command -> actual.server(command.server())
+                        .filter(now -> shows(now, command))
+                        .isPresent())
+                .forEach(this::carriedOut);
+        unanswered.clear();
+    }
+
+    private static boolean shows(ServerState now, RuntimeApiCommand command) {
+        return switch (command) {
+            case SetWeight set -> now.weight() == set.weight().value();
+            case RuntimeApiCommand.SetState set -> now.admin() == set.admin();
+            case RuntimeApiCommand.HealthDown _ -> now.operational() == 0;
+            default -> false;
+        };
+    }
+
+    private void carriedOut(RuntimeApiCommand command) {
+        records.take(command.server(), new ServerEvent.Accepted(command, ticker.nanos()));
+    }
+
     /** Sends the additions first, and then the commands for the servers that exist. */
     void send(List<RuntimeApiCommand> todo, ActualState last) throws IOException {
+        try {
+            exchange(todo, last);
+        } catch (IOException silent) {
+            unanswered.addAll(todo);
+            throw silent;
+        }
+    }
+
+    private void exchange(List<RuntimeApiCommand> todo, ActualState last) throws IOException {
         int refused = 0;
         Set<ServerRef> absent = new HashSet<>();
         List<RuntimeApiCommand> additions =
@@ -121,7 +156,7 @@ final class CommandSender {
 
     private void accepted(RuntimeApiCommand command, String text, ActualState last) throws UnreadableReplyException {
         rejected.accepted(command);
-        carriedOut.accept(command);
+        carriedOut(command);
         if (command instanceof AddServer add && add.backup()) {
             addedBackups.add(add.server());
         } else if (command instanceof RuntimeApiCommand.DisableHealth) {
@@ -156,7 +191,7 @@ final class CommandSender {
             return;
         }
         if (text.contains("tracking server")) {
-            holds.tracks(command.server());
+            records.take(command.server(), new ServerEvent.Tracks());
             return;
         }
         rejected.refused(command, text);

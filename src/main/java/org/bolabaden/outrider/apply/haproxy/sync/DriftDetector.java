@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class DriftDetector {
     private final RejectedCommands rejected;
     private final RemovedServerDrainTracker removed;
-    private final ForcedDownServers holds;
+    private final ServerRecords records;
     private @Nullable Plan proven;
     private DesiredState asProven = new DesiredState(List.of());
 
-    DriftDetector(RejectedCommands rejected, RemovedServerDrainTracker removed, ForcedDownServers holds) {
+    DriftDetector(RejectedCommands rejected, RemovedServerDrainTracker removed, ServerRecords records) {
         this.rejected = rejected;
         this.removed = removed;
-        this.holds = holds;
+        this.records = records;
     }
 
     void matched(Plan plan, DesiredState desired) {
@@ -53,7 +53,7 @@ final class DriftDetector {
 
     /** Returns true if the command follows from a result of HAProxy's own check, which is no change by hand. */
     private boolean followsACheck(RuntimeApiCommand command, ActualState state) {
-        return holds.cannotHold(command.server())
+        return records.of(command.server()).check().cannotHold()
                 || (command instanceof RuntimeApiCommand.HealthDown
                         && state.server(command.server())
                                 .filter(server -> server.checkEnabled() || server.agentEnabled())

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
  * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
  *
- * <p>A server that fails our checks, or is not the primary, is {@linkplain ForcedDownServers held down} while HAProxy's
+ * <p>A server that fails our checks, or is not the primary, is {@linkplain Hold held down} while HAProxy's
  * check runs on. When our checks pass again, it waits for HAProxy's {@code rise}, but for
- * {@link ServersEjectedByOutrider}. A new primary is marked up once, so that a failover does not wait for that check.
+ * an {@link Outage} that HAProxy alone would have missed. A new primary is marked up once, so that a failover does not wait for that check.
  * Maintenance, and drains that Outrider did not set, belong to the operator and stay until the operator ends them.
  *
  * @param singlePrimary whether the backend has a single primary
@@ -29,7 +29,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
     /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
     void ready(Server server, ServerState now, List<RuntimeApiCommand> in) {
         if (now.admin() != Admin.READY) {
-            if (constraints.tracker().mayMakeReady(now) || waitsForPromotion(now)) {
+            if (constraints.mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
             }
             return;
@@ -37,7 +37,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         if ((now.markedDown() && !keepsOperatorsMark(server)) || (now.operational() == 0 && isHeld(now))) {
             resumeChecks(now, in);
             // The rise in a template is only the net beneath Outrider's checks.
-            boolean passed = constraints.tracker().isRendered(now.ref())
+            boolean passed = constraints.files().isRendered(now.ref())
                     && constraints.onlyConnects().test(now)
                     && !server.is(Order.SERVE_AS_IF_UP);
             if (singlePrimary || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
@@ -45,7 +45,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
                 return;
             }
         }
-        if (constraints.unconfirmed().contains(now.ref()) && !now.agentConfigured()) {
+        if (constraints.of(now).maySkipItsRise() && !now.agentConfigured()) {
             in.add(new HealthUp(now.ref()));
         }
     }
@@ -59,11 +59,11 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
 
     /** A mark that Outrider has no record of is the operator's, unless an earlier release may have left it. */
     private boolean keepsOperatorsMark(Server server) {
-        return !singlePrimary && (server.followed() || !constraints.tracker().mayHaveMarked(server.ref()));
+        return !singlePrimary && (server.followed() || !constraints.mayHaveMarked(server.ref()));
     }
 
     private boolean isHeld(ServerState now) {
-        return constraints.tracker().of(now.ref()).down();
+        return constraints.of(now).override().down();
     }
 
     /** Resumes the checks that an earlier release paused when it marked the server down. */
@@ -85,20 +85,18 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
                 && !singlePrimary
                 && now.checkEnabled()
                 && !constraints.onlyConnects().test(now)) {
-            comeIn(now.ref(), in);
+            in.addAll(comeIn(now.ref()));
         } else {
             in.add(new SetState(now.ref(), Admin.READY));
         }
     }
 
     /**
-     * Adds the commands that end a server's maintenance but leave it down until HAProxy's check passes. Setting it
+     * Returns the commands that end a server's maintenance but leave it down until HAProxy's check passes. Setting it
      * ready directly would bring it up unchecked.
      */
-    static void comeIn(ServerRef server, List<RuntimeApiCommand> in) {
-        in.add(new SetState(server, Admin.DRAIN));
-        in.add(new HealthDown(server));
-        in.add(new SetState(server, Admin.READY));
+    static List<RuntimeApiCommand> comeIn(ServerRef server) {
+        return List.of(new SetState(server, Admin.DRAIN), new HealthDown(server), new SetState(server, Admin.READY));
     }
 
     /** Adds the commands that drain a hand-written server or hold it down. */
@@ -110,8 +108,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
             resumeChecks(now, out);
         }
         if (needsMaintenance(server, now)) {
-            if (now.admin() != Admin.MAINT
-                    && (now.admin() == Admin.READY || constraints.tracker().mayMakeReady(now))) {
+            if (now.admin() != Admin.MAINT && (now.admin() == Admin.READY || constraints.mayMakeReady(now))) {
                 out.add(new SetState(now.ref(), Admin.MAINT));
             }
         } else if (server.admin() == Admin.DRAIN || server.is(Order.KEEP_DRAINED) || needsDrain(server, now)) {
@@ -127,7 +124,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
                 hold(server, now, out);
             }
         } else if (wouldOutlastUs(now)) {
-            comeIn(now.ref(), out);
+            out.addAll(comeIn(now.ref()));
         }
     }
 
@@ -136,20 +133,20 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         return singlePrimary
                 && (server.is(Order.OMIT)
                         || ((server.is(Order.FENCE_RIVAL) || server.is(Order.HOLD_ALL))
-                                && constraints.cannotHold().test(now.ref())));
+                                && constraints.of(now).check().cannotHold()));
     }
 
     private boolean needsDrain(Server server, ServerState now) {
         return singlePrimary
                 && !server.options().leftToHaproxy()
                 && now.operational() != 0
-                && constraints.cannotHold().test(now.ref());
+                && constraints.of(now).check().cannotHold();
     }
 
     /** Returns true if a drain or maintenance of ours blocks a server that HAProxy alone could use. */
     private boolean wouldOutlastUs(ServerState now) {
-        boolean added = !singlePrimary && constraints.tracker().userFiles().isOutriders(now.ref());
-        return constraints.tracker().of(now.ref()).admin() == now.admin()
+        boolean added = !singlePrimary && constraints.files().ofUser().isOutriders(now.ref());
+        return constraints.of(now).override().admin() == now.admin()
                 && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
  * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
  *
- * <p>Stopping it changes no rendered server's state, and gives the {@link ForcedDownServers} back to HAProxy.
+ * <p>Stopping it changes no rendered server's state, and gives the {@linkplain Hold held} ones back to HAProxy.
  */
 public final class HaproxyReconcileLoop implements Stage {
     private static final long NO_WORKER = 0;

@@ -21,7 +21,6 @@ import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
-import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -45,18 +44,14 @@ final class HaproxyReconciler {
     private final Ticker ticker;
     private final ReconcileMetricsListener listener;
     private final RejectedCommands rejected;
-    private final HealthCheckDisagreements disagreements;
+    private final DisputeReporter disputes;
     private final HaproxyWarnings warnings;
     private final AddServerCommandBuilder additions;
     private final RemovedServerDrainTracker removed;
     private final PrimaryFailoverListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final HealthCheckTypeDetector checks = new HealthCheckTypeDetector();
-    private final OutriderOverrideTracker tracker;
-    private final ForcedDownServers holds = new ForcedDownServers();
-    private final ServersEjectedByOutrider removals = new ServersEjectedByOutrider();
-    private final OperatorOverrules overrules = new OperatorOverrules();
-    private final LeftoverServerOverrideDetector leftovers;
+    private final ServerRecords records = new ServerRecords();
     private final CommandSender sender;
     private final DriftDetector drift;
     private final HaproxyConfigLocator locator;
@@ -66,7 +61,7 @@ final class HaproxyReconciler {
     private final StickTables stickTables;
     private final DesiredStateCalculator calculator = new DesiredStateCalculator(checks);
     private @Nullable ActualState actual;
-    private HaproxyCheckTimings timings = HaproxyCheckTimings.NONE;
+    private HaproxyFiles files;
     private List<String> managed = List.of();
     private long delivered;
     private boolean refused;
@@ -80,8 +75,7 @@ final class HaproxyReconciler {
             ReconcileMetricsListener listener,
             PrimaryFailoverListener primaryListener,
             Ticker ticker) {
-        this.tracker = new OutriderOverrideTracker(locator.isRendered());
-        this.leftovers = new LeftoverServerOverrideDetector(tracker);
+        this.files = new HaproxyFiles(locator.isRendered(), HaproxyCheckTimings.NONE);
         this.socket = socket;
         this.ticker = ticker;
         this.locator = locator;
@@ -91,13 +85,13 @@ final class HaproxyReconciler {
         this.stickTables = new StickTables(socket);
         this.listener = listener;
         this.rejected = new RejectedCommands(events);
-        this.disagreements = new HealthCheckDisagreements(events);
+        this.disputes = new DisputeReporter(events);
         this.warnings = new HaproxyWarnings(events);
         this.additions = new AddServerCommandBuilder(locator, events);
         this.removed = new RemovedServerDrainTracker(events);
         this.primaryListener = primaryListener;
-        this.sender = new CommandSender(socket, listener, rejected, additions, holds, this::carriedOut);
-        this.drift = new DriftDetector(rejected, removed, holds);
+        this.sender = new CommandSender(socket, listener, rejected, additions, records, ticker);
+        this.drift = new DriftDetector(rejected, removed, records);
     }
 
     /** Lets go of HAProxy, and waits until our changes are on the disk. */
@@ -129,22 +123,21 @@ final class HaproxyReconciler {
     /** Takes a full reading that began after the last command. */
     ActualState take(ActualState now) {
         ActualState before = actual;
-        leftovers.confirm(now);
+        sender.confirm(now);
         if (before != null && !now.worker().continues(before.worker())) {
             anotherWorker();
-            leftovers.adopt(before.servers(), now);
+            records.newWorker(before.servers(), now);
         }
         if (before == null || mayHaveOtherFiles(before, now)) {
-            tracker.follow(locator.ofUser(now.worker()));
-            timings = new HaproxyCheckTimings(tracker.userFiles());
+            files = new HaproxyFiles(locator.isRendered(), new HaproxyCheckTimings(locator.ofUser(now.worker())));
         }
         checks.observe(now);
 
         removed.read(now, ticker.nanos());
         if (before == null) {
-            inherit(now);
+            records.start(earlier, now, files.ofUser());
         } else {
-            tracker.observe(now);
+            records.read(now);
         }
         sender.readInFull();
         actual = now;
@@ -154,23 +147,10 @@ final class HaproxyReconciler {
     /** Files that could not be read are tried again when a server was added, for which they must have been readable. */
     private boolean mayHaveOtherFiles(ActualState before, ActualState actual) {
         return !actual.worker().continues(before.worker())
-                || (tracker.userFiles().isUnread()
+                || (files.ofUser().isUnread()
                         && !before.serverStats()
                                 .keySet()
                                 .equals(actual.serverStats().keySet()));
-    }
-
-    /** Finds the changes that the previous process has left in HAProxy. */
-    private void inherit(ActualState actual) {
-        earlier.file().ifPresent(saved -> tracker.restore(saved.read(), actual));
-        tracker.observe(actual);
-        leftovers.adopt(Map.of(), actual);
-        if (earlier.upgraded()) {
-            tracker.inheritAll(actual);
-        }
-        if (earlier.upgraded() || earlier.byNames()) {
-            tracker.inheritByNames(actual);
-        }
     }
 
     /** Notes that HAProxy does not answer. */
@@ -209,7 +189,7 @@ final class HaproxyReconciler {
     Outcome converge(Plan plan) throws IOException {
         ActualState found = withPresentWeights(plan, actual != null ? actual : refresh());
         DesiredState desired = desired(plan, found);
-        SinglePrimaryBackends singlePrimary = SinglePrimaryBackends.of(desired, tracker.userFiles());
+        SinglePrimaryBackends singlePrimary = SinglePrimaryBackends.of(desired, files.ofUser());
         // The session closer is told before HAProxy, so that it does not cut the server that is about to be offered.
         primaryListener.setDesired(singlePrimary.and(OneAtATimeBackends.of(plan)));
         sender.beginCount();
@@ -224,8 +204,8 @@ final class HaproxyReconciler {
     Outcome observe(Plan plan, DryRunCommandReporter withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        ReconcileSnapshot snapshot =
-                new ReconcileSnapshot(plan, mapping(), desired, found, Set.of(), Map.of(), timings, desired.actions());
+        ReconcileSnapshot snapshot = new ReconcileSnapshot(
+                plan, mapping(), desired, found, Set.of(), Map.of(), files.timings(), desired.actions());
         withheld.take(todo(plan, desired, found), snapshot);
         lastSnapshot = snapshot;
         return new Outcome(0, true, false);
@@ -254,7 +234,7 @@ final class HaproxyReconciler {
         for (int round = 0; ; round++) {
             List<RuntimeApiCommand> todo = todo(plan, desired, state);
             if (round == 0) {
-                disagreements.observe(desired, state, plan, ticker.nanos());
+                reportDisputes(plan, desired, state);
                 report(drift.drifted(plan, desired, state, todo), desired, state);
             }
             if (todo.isEmpty() || round == ROUNDS) {
@@ -263,9 +243,8 @@ final class HaproxyReconciler {
                 } else {
                     drift.forget();
                 }
-                holds.follow(desired, state, tracker, checks, overrules::hasBroughtBack, ticker.nanos());
-                leftovers.remember(state);
-                earlier.file().ifPresent(saved -> saved.save(tracker.handWritten()));
+                records.settled(reading(state));
+                earlier.file().ifPresent(saved -> saved.save(records.handWritten()));
                 lastSnapshot = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
@@ -273,36 +252,30 @@ final class HaproxyReconciler {
                 ticker.sleep(SETTLE_NANOS);
             }
             sent += todo.size();
-            undoOnExit.add(ForcedDownServers.handBackOf(todo, desired, state, tracker), state);
+            undoOnExit.add(records.undoOf(todo, reading(state)), state);
 
-            send(todo, state);
+            records.sending(todo, reading(state));
+            sender.send(todo, state);
             ActualState before = state;
             state = readBack(before, todo);
             if (state.worker().pid() != before.worker().pid()
                     || !state.servers().keySet().equals(before.servers().keySet())) {
                 desired = desired(plan, state);
             } else {
-                var _ = overrules.observe(desired, state, tracker, timings, ticker.nanos());
+                var _ = records.translated(desired, reading(state));
             }
         }
     }
 
-    private void send(List<RuntimeApiCommand> todo, ActualState state) throws IOException {
-        removals.sending(todo, state, timings, ticker.nanos());
-        overrules.sending(todo, ticker.nanos());
-        try {
-            sender.send(todo, state);
-        } catch (IOException unanswered) {
-            leftovers.unanswered(todo);
-            throw unanswered;
-        }
+    private ServerView.Reading reading(ActualState state) {
+        return new ServerView.Reading(state, files, checks, ticker.nanos());
     }
 
     /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
     private ReconcileSnapshot settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
-        List<RuntimeApiCommand> resets = tracker.weightResets(state);
+        List<RuntimeApiCommand> resets = records.undoOfWeights(state, files);
         Set<RuntimeApiCommand> lasting = new HashSet<>(undoOnExit.leave(
-                Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
+                Stream.concat(records.undoOfHolds().stream(), resets.stream()).toList(), state));
         // Weights that outlast a kill keep no server out, and the next start undoes them.
         resets.forEach(lasting::remove);
         boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
@@ -313,16 +286,16 @@ final class HaproxyReconciler {
                 state,
                 lasting,
                 handWritten ? ports.of(state) : Map.of(),
-                timings,
+                files.timings(),
                 desired.actions());
     }
 
     private DesiredState desired(Plan plan, ActualState state) throws IOException {
-        if (state.backendStats().keySet().stream().anyMatch(tracker.userFiles()::isIncomplete)) {
+        if (state.backendStats().keySet().stream().anyMatch(files.ofUser()::isIncomplete)) {
             stickTables.read();
         }
         DesiredState desired = translate(plan, state);
-        if (overrules.observe(desired, state, tracker, timings, ticker.nanos())) {
+        if (records.translated(desired, reading(state))) {
             desired = translate(plan, state);
         }
         warnings.observe(plan, mapping(), delivered);
@@ -331,31 +304,23 @@ final class HaproxyReconciler {
 
     private DesiredState translate(Plan plan, ActualState state) {
         RuntimeOverrides overrides =
-                new RuntimeOverrides(tracker.foreignWeights(state), overrules.overruled(), stickTables.mayExist());
-        return calculator.desired(plan, state, sender.addedBackups(), overrides, tracker.userFiles());
+                new RuntimeOverrides(records.foreignWeights(state), records.overruled(), stickTables.mayExist());
+        return calculator.desired(plan, state, sender.addedBackups(), overrides, files.ofUser());
     }
 
     private List<RuntimeApiCommand> todo(Plan plan, DesiredState desired, ActualState state) {
         long now = ticker.nanos();
-        tracker.inherit(desired, state);
-        holds.observe(desired, state);
+        records.compared(desired, reading(state));
         removed.setDesired(desired, now);
         ServerChangeConstraints constraints = new ServerChangeConstraints(
-                sender.fixedWeights(),
-                ref -> disagreements.mayOverrule(ref, now),
-                checks::onlyConnect,
-                tracker,
-                removed::isDrained,
-                holds::cannotHold,
-                removals.ended(desired, state, timings, checks, now));
+                sender.fixedWeights(), checks::onlyConnect, removed::isDrained, records::of, files, now);
         List<RuntimeApiCommand> difference = ServerDiff.difference(desired, state, constraints);
         List<RuntimeApiCommand> todo =
                 new ArrayList<>(additions.completed(difference, plan, mapping(), state, delivered));
-        NoLongerManagedServerRestorer.find(tracker.handWritten(), plan, desired, mapping(), state)
+        NoLongerManagedServerRestorer.find(records.handWritten(), plan, desired, mapping(), state)
                 .forEach((ref, change) -> state.server(ref)
                         .ifPresent(server -> todo.addAll(NoLongerManagedServerRestorer.undo(change, server))));
-        todo.removeIf(holds::isFutile);
-        todo.removeIf(overrules::isUndoneBy);
+        todo.removeIf(command -> records.of(command.server()).forbids(command));
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
                 .filter(command -> command instanceof AddServer && rejected.holds(command))
@@ -365,17 +330,17 @@ final class HaproxyReconciler {
         return additions.sparing(absent, todo);
     }
 
+    private void reportDisputes(Plan plan, DesiredState desired, ActualState state) {
+        records.checked(reading(state), disputes);
+        desired.pools().stream()
+                .filter(DesiredState.Pool::handWritten)
+                .forEach(pool -> disputes.suggestRemedy(pool, plan, state, records, ticker.nanos()));
+    }
+
     private void report(List<RuntimeApiCommand> drifted, DesiredState desired, ActualState state) {
         if (!drifted.isEmpty()) {
             listener.drift(drifted.size());
             warnings.drift(drifted, desired, state);
-        }
-    }
-
-    private void carriedOut(RuntimeApiCommand command) {
-        tracker.accepted(command);
-        if (command instanceof HealthUp) {
-            disagreements.overruled(command.server(), ticker.nanos());
         }
     }
 
@@ -396,34 +361,32 @@ final class HaproxyReconciler {
     }
 
     /**
-     * Holds the {@link ForcedDownServers} down a little longer, if that is due.
+     * Holds the {@linkplain Hold held} servers down a little longer, if that is due.
      *
      * @return false if HAProxy has to be compared with the plan at once
      */
     boolean renewHolds() throws IOException {
         ActualState last = actual;
-        if (last == null || !holds.isDue(ticker.nanos())) {
+        if (last == null || !records.isRenewalDue(ticker.nanos())) {
             return true;
         }
-        Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), holds.watched());
-        if (rows.isEmpty() || holds.cameUp(rows.get(), ticker.nanos())) {
+        Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), records.watched());
+        if (rows.isEmpty() || records.cameUp(rows.get(), ticker.nanos())) {
             return false;
         }
-        List<RuntimeApiCommand> renewal = holds.renew(ticker.nanos());
-        overrules.sending(renewal, ticker.nanos());
-        socket.send(renewal);
+        socket.send(records.renew(ticker.nanos()));
         return true;
     }
 
     /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */
     boolean holdsServers() {
-        return holds.any();
+        return records.holdsAny();
     }
 
     /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
     void handBack() throws IOException {
         endHolds();
-        if (actual != null && !tracker.weightResets(actual).isEmpty()) {
+        if (actual != null && !records.undoOfWeights(actual, files).isEmpty()) {
             resetWeights(refresh());
         }
     }
@@ -434,15 +397,14 @@ final class HaproxyReconciler {
         if (last != null) {
             endHolds();
             Set<String> weighted = new LinkedHashSet<>();
-            tracker.weightResets(last)
+            records.undoOfWeights(last, files)
                     .forEach(reset -> weighted.add(reset.server().backend()));
             resetWeights(last.with(weighted, socket.stateTables().rows(weighted)));
-            holds.forget();
         }
     }
 
     private void endHolds() throws IOException {
-        List<RuntimeApiCommand> todo = new ArrayList<>(holds.handBack());
+        List<RuntimeApiCommand> todo = new ArrayList<>(records.undoOfHolds());
         todo.addAll(sender.resumptions());
         if (!todo.isEmpty()) {
             socket.send(todo);
@@ -450,10 +412,10 @@ final class HaproxyReconciler {
     }
 
     private void resetWeights(ActualState actual) throws IOException {
-        sender.send(tracker.weightResets(actual), actual);
+        sender.send(records.undoOfWeights(actual, files), actual);
         // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
         undoOnExit.leave(List.of(), actual);
-        earlier.file().ifPresent(saved -> saved.save(tracker.handWritten()));
+        earlier.file().ifPresent(saved -> saved.save(records.handWritten()));
     }
 
     private void anotherWorker() {
@@ -461,8 +423,7 @@ final class HaproxyReconciler {
         undoOnExit.close();
         ports.workerChanged();
         stickTables.workerChanged();
-        overrules.forget();
-        holds.forget();
+
         drift.forget();
     }
 }

@@ -1,8 +1,12 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
  * What Outrider has changed at one of HAProxy's servers.
@@ -29,6 +33,39 @@ record OutriderServerOverride(String owner, Admin admin, Optional<Integer> weigh
 
     OutriderServerOverride withDown(boolean held) {
         return new OutriderServerOverride(owner, admin, weight, held);
+    }
+
+    /** Returns the change after a command that HAProxy has carried out. */
+    OutriderServerOverride after(RuntimeApiCommand command) {
+        return switch (command) {
+            case RuntimeApiCommand.SetState set -> withAdmin(set.admin());
+            // An added server is in maintenance until we make it ready.
+            case RuntimeApiCommand.AddServer _ -> withAdmin(Admin.MAINT);
+            case RuntimeApiCommand.SetWeight set ->
+                withWeight(Optional.of(set.weight().value()));
+            case RuntimeApiCommand.SetFullWeight set -> withWeight(set.full() ? Optional.empty() : Optional.of(0));
+            case RuntimeApiCommand.HealthDown _ -> withDown(true);
+            case RuntimeApiCommand.HealthUp _ -> withDown(false);
+            case RuntimeApiCommand.DeleteServer _ -> NONE;
+            default -> this;
+        };
+    }
+
+    /**
+     * Takes a drain or a weight that agrees with the plan for ours, since the process that set it may have died before it
+     * saved its record.
+     */
+    OutriderServerOverride agreeingWith(DesiredState.Server server, ServerState now) {
+        boolean sameWeight = server.ready()
+                && !server.is(Order.SERVE_AS_IF_UP)
+                && server.weight().value() == now.weight();
+        return new OutriderServerOverride(
+                server.backend().toString(),
+                server.admin() == Admin.DRAIN && now.admin() == Admin.DRAIN ? Admin.DRAIN : admin,
+                (sameWeight && now.weight() != now.initialWeight()) || RecognizableWeightScaler.isMarked(now)
+                        ? Optional.of(now.weight())
+                        : weight,
+                down);
     }
 
     boolean isNothing() {

@@ -1,31 +1,44 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 
 /**
- * The conditions that limit which commands may be sent to HAProxy, and that its state does not show. Outrider knows
- * them from elapsed time, refused commands and its own earlier commands.
+ * The conditions that limit which commands may be sent to HAProxy, and that its state does not show.
  *
  * @param fixedWeights the backends with a static algorithm, whose servers take their whole weight or none
- * @param mayForceUp the servers whose check we may overrule now
  * @param onlyConnects the servers whose check passes whenever sessions can connect
- * @param tracker our changes to a user's own servers, which we may undo
  * @param drained the servers that are no longer listed and whose sessions need not be waited for any longer
- * @param cannotHold the servers that do not stay down when they are marked down
- * @param unconfirmed the hand-written servers that need not wait for their rise ({@link ServersEjectedByOutrider})
+ * @param nanos the time on the reconcile loop's clock
  */
 record ServerChangeConstraints(
         Set<String> fixedWeights,
-        Predicate<ServerRef> mayForceUp,
         Predicate<ServerState> onlyConnects,
-        OutriderOverrideTracker tracker,
         Predicate<ServerRef> drained,
-        Predicate<ServerRef> cannotHold,
-        Set<ServerRef> unconfirmed) {
+        Function<ServerRef, ServerRecord> records,
+        HaproxyFiles files,
+        long nanos) {
     ServerChangeConstraints {
         fixedWeights = Set.copyOf(fixedWeights);
+    }
+
+    ServerRecord of(ServerState server) {
+        return records.apply(server.ref());
+    }
+
+    /** Returns true if we took the server out ourselves, and so may make it ready again. */
+    boolean mayMakeReady(ServerState server) {
+        return of(server).override().admin() == server.admin()
+                || (files.isRendered(server.ref()) && server.disabledInFile());
+    }
+
+    /** Returns true if an Outrider may have marked the server down, although no record says so. */
+    boolean mayHaveMarked(ServerRef server) {
+        return records.apply(server).traces().foundMarkedDown()
+                || !files.ofUser().has(server.backend())
+                || files.ofUser().isOutriders(server);
     }
 }

@@ -131,7 +131,7 @@ final class ServerDiff {
                 phases.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                HandWrittenBackendCommandPlanner.comeIn(server.ref(), phases.in);
+                phases.in.addAll(HandWrittenBackendCommandPlanner.comeIn(server.ref()));
             } else {
                 phases.in.add(new SetState(server.ref(), Admin.READY));
             }
@@ -184,8 +184,8 @@ final class ServerDiff {
         if (now.port() != server.port()) {
             return false;
         }
-        if (constraints.tracker().isRendered(now.ref())
-                || constraints.tracker().userFiles().isOutriders(now.ref())) {
+        if (constraints.files().isRendered(now.ref())
+                || constraints.files().ofUser().isOutriders(now.ref())) {
             return true;
         }
         boolean passes = server.ready() && !server.options().servesUnproven();
@@ -195,7 +195,7 @@ final class ServerDiff {
     /** Returns true if a user's template leaves it to Outrider alone to tell the primary from its replicas. */
     private boolean isRenderedPrimary(DesiredState.Pool pool, ServerState now) {
         return pool.singlePrimary()
-                && constraints.tracker().isRendered(now.ref())
+                && constraints.files().isRendered(now.ref())
                 && (!now.checkConfigured() || constraints.onlyConnects().test(now));
     }
 
@@ -212,13 +212,13 @@ final class ServerDiff {
             weigh(server.weight(), now, new Phases(phases.out, phases.out, phases.out, phases.out));
         } else if (singlePrimary
                 && server.admin() == Admin.MAINT
-                && constraints.tracker().hasOurWeight(now)) {
+                && constraints.of(now).hasOurWeight(now)) {
             phases.last.add(new SetFullWeight(now.ref(), true));
         }
     }
 
     private void weigh(Weight desired, ServerState now, Phases phases) {
-        if (!constraints.tracker().hasForeignWeight(now)) {
+        if (!constraints.of(now).hasForeignWeight(now)) {
             weight(desired, now).ifPresent(desired.value() < now.weight() ? phases.out::add : phases.prepare::add);
         }
     }
@@ -237,7 +237,7 @@ final class ServerDiff {
         if (checkedDown
                 && !pool.handWritten()
                 && !server.is(Order.SERVE_AS_IF_UP)
-                && constraints.mayForceUp().test(server.ref())) {
+                && constraints.of(now).check().dispute().mayOverrule(constraints.nanos())) {
             phases.last.add(new HealthUp(server.ref()));
         }
     }

@@ -24,6 +24,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMatcher;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
@@ -112,14 +113,11 @@ class LastServerGuardPropertyTest {
                                     new HealthCheckTypeDetector(),
                                     UserHaproxyConfig.NONE),
                             actual,
-                            new ServerChangeConstraints(
+                            Constraints.of(
                                     Set.of(),
-                                    ref -> sure,
-                                    server -> false,
-                                    new OutriderOverrideTracker(false),
-                                    ref -> false,
-                                    ref -> false,
-                                    Set.of()))
+                                    ref -> sure
+                                            ? ServerRecord.NONE
+                                            : Constraints.after(new RuntimeApiCommand.HealthUp(ref))))
                     .forEach(model::apply);
         }
 

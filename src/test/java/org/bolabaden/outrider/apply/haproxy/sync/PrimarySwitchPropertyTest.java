@@ -145,14 +145,7 @@ class PrimarySwitchPropertyTest {
                         new HealthCheckTypeDetector(),
                         UserHaproxyConfig.NONE),
                 actual,
-                new ServerChangeConstraints(
-                        Set.of(),
-                        ref -> true,
-                        server -> false,
-                        new OutriderOverrideTracker(false),
-                        ref -> false,
-                        ref -> false,
-                        Set.of()));
+                Constraints.none());
     }
 
     private static Plan plan(int pools, int offered, int nameLength, int others) {

@@ -52,14 +52,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found, @ForAll boolean fixed) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), fixed ? Set.of(POOL) : Set.of());
-        ServerChangeConstraints quirks = new ServerChangeConstraints(
-                fixed ? Set.of(POOL) : Set.of(),
-                ref -> true,
-                server -> false,
-                new OutriderOverrideTracker(false),
-                ref -> false,
-                ref -> false,
-                Set.of());
+        ServerChangeConstraints quirks = Constraints.of(fixed ? Set.of(POOL) : Set.of(), _ -> ServerRecord.NONE);
 
         // A static algorithm refuses a new server's weight once; the model starts where that is known.
         List<RuntimeApiCommand> first = difference(plan, model.state(), quirks);
@@ -76,14 +69,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        ServerChangeConstraints quirks = new ServerChangeConstraints(
-                Set.of(),
-                ref -> true,
-                server -> false,
-                new OutriderOverrideTracker(false),
-                ref -> false,
-                ref -> false,
-                Set.of());
+        ServerChangeConstraints quirks = Constraints.none();
 
         difference(plan, model.state(), quirks).forEach(model::apply);
 
@@ -99,17 +85,7 @@ class ServerDiffPropertyTest {
     void thePoolIsNeverEmptyInBetween(@ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        List<RuntimeApiCommand> commands = difference(
-                plan,
-                model.state(),
-                new ServerChangeConstraints(
-                        Set.of(),
-                        ref -> true,
-                        server -> false,
-                        new OutriderOverrideTracker(false),
-                        ref -> false,
-                        ref -> false,
-                        Set.of()));
+        List<RuntimeApiCommand> commands = difference(plan, model.state(), Constraints.none());
 
         List<Integer> serving = model.servingAfterEach(POOL, commands);
 
@@ -123,18 +99,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        difference(
-                        plan,
-                        model.state(),
-                        new ServerChangeConstraints(
-                                Set.of(),
-                                ref -> true,
-                                server -> false,
-                                new OutriderOverrideTracker(false),
-                                ref -> false,
-                                ref -> false,
-                                Set.of()))
-                .forEach(model::apply);
+        difference(plan, model.state(), Constraints.none()).forEach(model::apply);
 
         for (int i = 0; i < SERVERS; i++) {
             Wish wish = wishes.get(i);

@@ -38,14 +38,7 @@ class ServerDiffTest {
     private static final int UNCHECKED = 0;
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
-    private ServerChangeConstraints quirks = new ServerChangeConstraints(
-            Set.of(),
-            ref -> true,
-            server -> false,
-            new OutriderOverrideTracker(false),
-            ref -> false,
-            ref -> false,
-            Set.of());
+    private ServerChangeConstraints quirks = Constraints.none();
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
         int bits = switch (admin) {
@@ -165,10 +158,8 @@ class ServerDiffTest {
 
     @Test
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
-        OutriderOverrideTracker touched = new OutriderOverrideTracker(false);
-        touched.accepted(new RuntimeApiCommand.SetWeight(BY_HAND, new Weight(1)));
-        quirks = new ServerChangeConstraints(
-                Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false, Set.of());
+        quirks =
+                Constraints.of(Set.of(), ref -> Constraints.after(new RuntimeApiCommand.SetWeight(ref, new Weight(1))));
         DesiredState.Pool pool =
                 new DesiredState.Pool(List.of(server(BY_HAND, Admin.READY, 50)), List.of(), false, true);
 
@@ -212,14 +203,7 @@ class ServerDiffTest {
 
     @Test
     void aStaticAlgorithmTakesTheWholeWeightOrNone() {
-        quirks = new ServerChangeConstraints(
-                Set.of("pool"),
-                ref -> true,
-                server -> false,
-                new OutriderOverrideTracker(false),
-                ref -> false,
-                ref -> false,
-                Set.of());
+        quirks = Constraints.of(Set.of("pool"), _ -> ServerRecord.NONE);
         found(A, Admin.READY, 100).found(B, Admin.READY, 0);
 
         assertThat(lines(server(A, Admin.READY, 7), server(B, Admin.READY, 0))).isEmpty();
@@ -255,14 +239,9 @@ class ServerDiffTest {
         found(A, Admin.READY, 100, DOWN, CHECKED);
         assertThat(lines(server(A, Admin.READY, 100, Optional.of(HOST), true))).isEmpty();
 
-        quirks = new ServerChangeConstraints(
+        quirks = Constraints.of(
                 Set.of(),
-                ref -> !ref.equals(A),
-                server -> false,
-                new OutriderOverrideTracker(false),
-                ref -> false,
-                ref -> false,
-                Set.of());
+                ref -> !ref.equals(A) ? ServerRecord.NONE : Constraints.after(new RuntimeApiCommand.HealthUp(ref)));
         assertThat(lines(server(A, Admin.READY, 100))).isEmpty();
     }
 

@@ -1,15 +1,21 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -84,17 +90,29 @@ class WholePoolWeightsTest {
     @Test
     void aWeightThatHaproxySetAfterOurTimeoutIsOurs() throws IOException {
         startWithASlowServer(HaproxyVersion.V2_6);
-        OutriderOverrideTracker changes = new OutriderOverrideTracker(false);
-        LeftoverServerOverrideDetector returning = new LeftoverServerOverrideDetector(changes);
+        ServerRecords records = new ServerRecords();
+        RuntimeSocket silent = new RuntimeSocket("silent", _ -> {
+            throw new IOException("no answer in time");
+        });
+        CommandSender sender = new CommandSender(
+                silent,
+                new ReconcileMetricsListener() {},
+                new RejectedCommands(_ -> {}),
+                new AddServerCommandBuilder(new HaproxyConfigLocator(Optional.empty(), List.of()), _ -> {}),
+                records,
+                Ticker.SYSTEM);
         ServerRef first = new ServerRef("pool", "one");
+        ActualState actual = pool.haproxy.read();
 
-        returning.unanswered(List.of(new RuntimeApiCommand.SetWeight(first, new Weight(36))));
-        returning.confirm(pool.haproxy.read());
-        assertThat(changes.foreignWeights(pool.haproxy.read())).containsExactly(first);
+        assertThatIOException()
+                .isThrownBy(() -> sender.send(List.of(new RuntimeApiCommand.SetWeight(first, new Weight(36))), actual));
+        sender.confirm(actual);
+        assertThat(records.foreignWeights(actual)).containsExactly(first);
 
-        returning.unanswered(List.of(new RuntimeApiCommand.SetWeight(first, new Weight(37))));
-        returning.confirm(pool.haproxy.read());
-        assertThat(changes.foreignWeights(pool.haproxy.read())).isEmpty();
+        assertThatIOException()
+                .isThrownBy(() -> sender.send(List.of(new RuntimeApiCommand.SetWeight(first, new Weight(37))), actual));
+        sender.confirm(actual);
+        assertThat(records.foreignWeights(actual)).isEmpty();
     }
 
     @Test
