@@ -57,6 +57,14 @@ tests:
       - {expr: 'ALERTS{alertname="OutriderBackendDownEverywhere",alertstate="firing"}', eval_time: 8m, exp_samples: [
           {labels: 'ALERTS{alertname="OutriderBackendDownEverywhere",alertstate="firing",severity="warning",job="outrider",service="web",backend="b1:80",node="b1"}', value: 1},
         ]}
+  - name: 'OutriderBackendDownEverywhere: the server of a followed HAProxy keeps the names that HAProxy has for it'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_backend_up{job="outrider",instance="n1",service="web",backend="b1:80",node="b1",proxy="web",server="one"}', values: '1 0x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderBackendDownEverywhere",alertstate="firing"}', eval_time: 4m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderBackendDownEverywhere",alertstate="firing",severity="warning",job="outrider",service="web",backend="b1:80",node="b1",proxy="web",server="one"}', value: 1},
+        ]}
   - name: 'OutriderBackendDownEverywhere: a node that is gone does not hide it either'
     interval: 30s
     input_series:

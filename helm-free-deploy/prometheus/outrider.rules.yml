@@ -2,7 +2,7 @@
 #
 # The rules expect the job's name to be "outrider" (scrape.yml) and every node to be scraped. In Outrider's metrics `node` is the
 # backend's node, and `instance` is the node that observed it. A rule stays silent if its metrics are absent (no sentinels, no
-# DNS, an older version).
+# DNS, an older version). The servers of a followed HAProxy keep `proxy` and `server`, as HAProxy's own exporter has them.
 groups:
   - name: outrider.recording
     rules:
@@ -10,7 +10,7 @@ groups:
       # node whose HAProxy is dead, because it reports no backend as up.
       - record: job_service_backend_node:outrider_backend_up:max
         expr: |
-          max by (job, service, backend, node) (
+          max by (job, service, backend, node, proxy, server) (
             outrider_backend_up
               unless on (job, instance) (outrider_isolated == 1)
               unless on (job, instance) (outrider_haproxy_up == 0)
@@ -29,7 +29,7 @@ groups:
       # One alert for each service. The value counts the nodes that see no healthy backend, and the text names them.
       - alert: OutriderServiceWithoutHealthyBackend
         expr: |
-          count by (job, service) (
+          count by (job, service, proxy) (
             outrider_service_healthy_backends == 0
               unless on (job, instance, service) (outrider_service_muted == 1)
               unless on (job, instance) (outrider_haproxy_up == 0)
@@ -47,7 +47,7 @@ groups:
       # above fires, so that one outage is one alert.
       - alert: OutriderServiceDown
         expr: |
-          count by (job, service) (
+          count by (job, service, proxy) (
             outrider_service_down == 1 unless on (job, instance, service) (outrider_service_muted == 1)
           )
             unless on (job, service) ALERTS{alertname="OutriderServiceWithoutHealthyBackend", alertstate="firing"}
@@ -99,10 +99,10 @@ groups:
       - alert: OutriderBackendFlapping
         expr: |
           (
-            max by (job, service, backend, node) (outrider_backend_state{state="held"} == 1)
+            max by (job, service, backend, node, proxy, server) (outrider_backend_state{state="held"} == 1)
               or
-            max by (job, service, backend, node) (
-              sum by (job, instance, service, backend, node) (increase(outrider_backend_transitions_total[15m]))
+            max by (job, service, backend, node, proxy, server) (
+              sum by (job, instance, service, backend, node, proxy, server) (increase(outrider_backend_transitions_total[15m]))
             ) >= 6
           )
             unless on (job, service) (max by (job, service) (outrider_service_muted) == 1)
@@ -117,7 +117,7 @@ groups:
 
       - alert: OutriderBackendEjected
         expr: |
-          count by (job, service, backend) (outrider_backend_ejected == 1)
+          count by (job, service, backend, proxy, server) (outrider_backend_ejected == 1)
             unless on (job, service) (max by (job, service) (outrider_service_muted) == 1)
         for: 2m
         labels: {severity: warning}
@@ -130,7 +130,7 @@ groups:
 
       - alert: OutriderSiteFailing
         expr: |
-          count by (job, service) (outrider_service_failing == 1)
+          count by (job, service, proxy) (outrider_service_failing == 1)
             unless on (job, service) (max by (job, service) (outrider_service_muted) == 1)
         for: 2m
         labels: {severity: critical}
@@ -141,7 +141,7 @@ groups:
           runbook: docs/reference/metrics.md#outridersitefailing
 
       - alert: OutriderServicePanic
-        expr: count by (job, service) (outrider_service_panic == 1)
+        expr: count by (job, service, proxy) (outrider_service_panic == 1)
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -152,9 +152,9 @@ groups:
 
       - alert: OutriderCertificateExpiresSoon
         expr: |
-          min by (job, service, backend, node) (outrider_tls_certificate_expiry_seconds) < 14 * 86400
+          min by (job, service, backend, node, proxy, server) (outrider_tls_certificate_expiry_seconds) < 14 * 86400
             and
-          min by (job, service, backend, node) (outrider_tls_certificate_expiry_seconds) >= 3 * 86400
+          min by (job, service, backend, node, proxy, server) (outrider_tls_certificate_expiry_seconds) >= 3 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -165,7 +165,7 @@ groups:
           runbook: docs/reference/metrics.md#outridercertificateexpiressoon
 
       - alert: OutriderCertificateAboutToExpire
-        expr: min by (job, service, backend, node) (outrider_tls_certificate_expiry_seconds) < 3 * 86400
+        expr: min by (job, service, backend, node, proxy, server) (outrider_tls_certificate_expiry_seconds) < 3 * 86400
         for: 10m
         labels: {severity: critical}
         annotations:

@@ -11,7 +11,7 @@ period.addEventListener("change", () => refresh().catch(() => {}));
 
 export async function refresh() {
   const since = new Date(period.value ? Date.now() - period.value * 3_600_000 : 0).toISOString();
-  const { backends, outages, slow, unconfirmed } = await ask(`api/v1/observations?limit=${LISTED}&since=${since}`);
+  const { backends, outages, slow, unconfirmed, unread } = await ask(`api/v1/observations?limit=${LISTED}&since=${since}`);
   const changed = backends.filter(({ changes }) => changes.length > 0);
   const rest = backends.slice(changed.length);
   const fold = section.querySelector("#unchanged");
@@ -19,7 +19,11 @@ export async function refresh() {
   if (!fold.firstChild) fold.open = rest.length <= LISTED;
   fold.hidden = rest.length === 0;
   fold.replaceChildren(el("summary", {}, `Backends in which Outrider would have changed nothing: ${rest.length}`), el("ul", { class: "plain" }, rest.map(backend)));
-  section.querySelector(".side").replaceChildren(group(outages), group(slow), group(unconfirmed, "warn"));
+  section.querySelector(".side").replaceChildren(...unread.map(gap), group(outages), group(slow), group(unconfirmed, "warn"));
+}
+
+function gap({ began, seconds, why }) {
+  return el("p", { "data-kind": "warn" }, time(began), ` Outrider could not read HAProxy's socket for ${seconds.toFixed(0)} s, and saw nothing then: ${why}`);
 }
 
 function backend({ backend: name, actions, changes }) {

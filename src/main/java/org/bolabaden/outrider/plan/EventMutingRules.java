@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -18,7 +19,8 @@ import org.bolabaden.outrider.health.drain.Drains;
 
 /**
  * Says which events are muted, and why. A service's events are muted while a service that it depends on has no backend
- * up. Any events are muted during maintenance windows and drains. Muting has no effect on traffic.
+ * up. Any events are muted during maintenance windows and drains, and for a followed backend without clients.
+ * Muting has no effect on traffic.
  *
  * @param drains the drains in force
  * @param up tells whether a backend serves or could: it is up, or held
@@ -45,6 +47,12 @@ public record EventMutingRules(
             if (down(parent)) {
                 return Optional.of("depends on " + parent + ", which is down");
             }
+        }
+        if (service.backends().stream()
+                .limit(1)
+                .anyMatch(backend ->
+                        backend.followed().filter(FollowedServer::unused).isPresent())) {
+            return Optional.of("HAProxy sends no client there");
         }
         Optional<String> window = maintenance(service.maintenance());
         return window.isEmpty() && ended.contains(service.name())

@@ -109,9 +109,13 @@ public record ServerPlan(
 
     /** Returns the labels of this backend's metrics; they are built anew at each call. */
     public PrometheusLabelSet labels() {
-        return PrometheusLabelSet.ofBackend(
+        PrometheusLabelSet own = PrometheusLabelSet.ofBackend(
                 backend.id().service().value(),
                 backend.id().endpoint().toString(),
                 backend.node().value());
+        // HAProxy's own exporter has these two.
+        return backend.followed()
+                .map(server -> own.and("proxy", server.backend()).and("server", server.name()))
+                .orElse(own);
     }
 }

@@ -76,7 +76,7 @@ record ServerStateRuleInput(PoolAvailability pool, Backend backend, Status statu
         return status == Status.HELD;
     }
 
-    /** Returns true if the backend has failed, and its backend in haproxy.cfg allows no early mark-down. */
+    /** Returns true if the backend has failed, and its pool allows no early mark-down or shares its fault. */
     boolean isOnlyWatched() {
         return pool.input().leftToHaproxy().contains(pool.service().name())
                 && !isUnchecked()

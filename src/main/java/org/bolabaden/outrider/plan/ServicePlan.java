@@ -95,6 +95,12 @@ public record ServicePlan(
 
     /** Returns the labels of this service's metrics. */
     public PrometheusLabelSet labels() {
-        return PrometheusLabelSet.ofService(service.name().value());
+        PrometheusLabelSet own = PrometheusLabelSet.ofService(service.name().value());
+        return service.backends().stream()
+                .limit(1)
+                .flatMap(backend -> backend.followed().stream())
+                .findFirst()
+                .map(server -> own.and("proxy", server.backend()))
+                .orElse(own);
     }
 }

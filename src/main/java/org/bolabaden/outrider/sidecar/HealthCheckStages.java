@@ -87,7 +87,8 @@ record HealthCheckStages(
         RedisPrimaryReplicaMixDetector replicas = new RedisPrimaryReplicaMixDetector(
                 () -> configuration.registry().running().registry(),
                 backend -> callbacks.engine().probeOnce(backend));
-        EarlyMarkDownPolicies markDowns = new EarlyMarkDownPolicies(health);
+        EarlyMarkDownPolicies markDowns =
+                new EarlyMarkDownPolicies(health, backend -> callbacks.engine().probeSoon(backend));
         StandbyFailureFilter standbys = new StandbyFailureFilter(
                 health::of,
                 port -> callbacks

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
+import org.bolabaden.outrider.health.followed.EarlyMarkDownPolicies;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
@@ -33,7 +36,7 @@ final class PlanLoop {
     // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
     private volatile boolean hasLowered;
 
-    PlanLoop(PlanChannel plans, Stages stages) {
+    PlanLoop(PlanChannel plans, Stages stages, EarlyMarkDownPolicies markDowns) {
         this.plans = plans;
         this.stages = stages;
         this.planner = new Planner(
@@ -48,7 +51,9 @@ final class PlanLoop {
                         stages.healthEvents()::settle,
                         stages.outliers()::outliers,
                         () -> stages.haproxy()
-                                .map(HaproxySyncStage::leftToHaproxy)
+                                .map(haproxy -> Stream.of(haproxy.leftToHaproxy(), markDowns.sharingAFault())
+                                        .flatMap(Set::stream)
+                                        .collect(Collectors.toSet()))
                                 .orElse(Set.of())),
                 InstantSource.system());
     }

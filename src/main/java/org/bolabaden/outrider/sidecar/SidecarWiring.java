@@ -201,7 +201,7 @@ class SidecarWiring {
                 this::series,
                 lifecycle::heartbeats);
 
-        planLoop = new PlanLoop(plans, stages);
+        planLoop = new PlanLoop(plans, stages, checks.markDowns());
         prometheus.sample(
                 StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), published, meters));
         StageMetrics.register(stages, checks.engine(), meters);

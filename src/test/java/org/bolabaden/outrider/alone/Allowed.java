@@ -77,6 +77,14 @@ enum Allowed {
                     .isPresent();
         }
     },
+    SLOW_AFTER_ITS_START("A server that stays slow after its start gets most of its share for a minute") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.behaviours(server, at - 30, at).allMatch(Behaviour.SLOW::equals)
+                    && history.samples(0, at - 30)
+                            .anyMatch(sample -> !sample.ours().get(server).serves());
+        }
+    },
     UNCHECKED_SERVER_IS_DAMPED("A listed server without `check` in haproxy.cfg gets flap damping") {
         @Override
         boolean applies(History history, int server, double at) {

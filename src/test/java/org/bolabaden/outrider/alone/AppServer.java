@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One server behind both HAProxies. It has no queue, and a rate limit for each, so the clients of one do not affect the
+ * One server behind both HAProxies. It has a queue or a rate limit for each, so the clients of one do not affect the
  * other's. Confined to the event loop.
  */
 final class AppServer {
@@ -107,22 +107,29 @@ final class AppServer {
             respond(socket, request, fails ? "503 Unavailable" : checkStatus(request), fails ? "" : "ready");
         } else if (behaviour == Behaviour.FAILS_PAGES) {
             respond(socket, request, "500 Error", "");
-        } else if (isOverLimit(request)) {
-            respond(socket, request, limit.status() + " " + RateLimit.REASON, "");
         } else {
-            boolean slow = behaviour == Behaviour.SLOW;
-            String head = pageStatus(request) + "\r\n" + (slow ? Outcome.SLOW : Outcome.SERVED).header + "\r\n"
-                    + Response.SERVER_HEADER + number + "\r\nset-cookie: SESSION=1";
-            vertx.setTimer(slow ? SLOW_MILLIS : USUAL_MILLIS, later -> respond(socket, request, head, ""));
+            servePage(socket, request, waitFor(request));
         }
     }
 
-    private boolean isOverLimit(String request) {
-        return limit.exists()
-                && request.lines()
-                        .filter(line -> line.startsWith("x-forwarded-port"))
-                        .map(frontend -> bucketsByFrontend.computeIfAbsent(frontend, any -> limit.new Bucket()))
-                        .anyMatch(bucket -> !bucket.take());
+    private void servePage(NetSocket socket, String request, double waitSeconds) {
+        if (waitSeconds > 0 && !limit.queues()) {
+            respond(socket, request, limit.status() + " " + RateLimit.REASON, "");
+            return;
+        }
+        long millis = Math.round(1000 * waitSeconds) + (behaviour == Behaviour.SLOW ? SLOW_MILLIS : USUAL_MILLIS);
+        String head = pageStatus(request) + "\r\n" + (millis >= SLOW_MILLIS ? Outcome.SLOW : Outcome.SERVED).header
+                + "\r\n" + Response.SERVER_HEADER + number + "\r\nset-cookie: SESSION=1";
+        vertx.setTimer(millis, later -> respond(socket, request, head, ""));
+    }
+
+    private double waitFor(String request) {
+        return request.lines()
+                .filter(line -> limit.exists() && line.startsWith("x-forwarded-port"))
+                .mapToDouble(frontend -> bucketsByFrontend
+                        .computeIfAbsent(frontend, any -> limit.new Bucket())
+                        .take())
+                .sum();
     }
 
     private static String checkStatus(String request) {

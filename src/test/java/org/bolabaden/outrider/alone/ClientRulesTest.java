@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /** A documented harm is no finding, but a longer or another harm in the same situation is one. */
 class ClientRulesTest {
-    private static final ServerRow UP = new ServerRow(true, false, false, true, 10, 10);
-    private static final ServerRow DOWN = new ServerRow(false, false, false, true, 10, 10);
+    private static final ServerRow UP = new ServerRow(true, false, false, false, true, 10, 10);
+    private static final ServerRow DOWN = new ServerRow(false, false, false, false, true, 10, 10);
     private static final Response SERVED = new Response(Outcome.SERVED, 0, false);
     private static final Response SLOW = new Response(Outcome.SLOW, 1, false);
     private static final Response RATE_LIMITED = new Response(Outcome.FAILED, -1, true);

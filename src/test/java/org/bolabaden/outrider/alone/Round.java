@@ -114,8 +114,15 @@ final class Round {
         var alone = both.getFirst().servers();
         var ours = both.getLast().servers();
         for (History history : histories) {
+            List<ServerRow> without = alone.rows(history.backend);
+            List<ServerRow> with = ours.rows(history.backend);
             history.samples.add(new History.Sample(
-                    log.now(), outrider.hasStarted(), alone.rows(history.backend), ours.rows(history.backend)));
+                    log.now(),
+                    outrider.hasStarted(),
+                    without,
+                    history.backend.balance().equals("leastconn")
+                            ? ServerRow.withRestsAsWeights(with, without)
+                            : with));
         }
         if (outrider.hasStarted() && log.now() > statusDue) {
             double at = log.now();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** With {@code inter 2s fall 5}, HAProxy can take a server out after eight seconds at the earliest. */
 class SessionRulesTest {
-    private static final ServerRow UP = new ServerRow(true, false, false, true, 1, 1);
+    private static final ServerRow UP = new ServerRow(true, false, false, false, true, 1, 1);
 
     @Test
     void aWriterThatMovesDuringAQuickRestartIsAFinding() {

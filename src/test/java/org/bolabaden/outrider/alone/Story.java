@@ -34,6 +34,9 @@ record Story(
             story.addTrouble(dice, theme.errors());
         }
         new OperatorDraw(story, theme, dice).draw();
+        if (traffic.limit().queues() && theme.errors()) {
+            story.addSharedFaults(dice);
+        }
         return story;
     }
 
@@ -66,6 +69,16 @@ record Story(
                 double length = dice.between(5, 30);
                 backend.eachServer().forEach(each -> add(each, outage, early, length));
             }
+        }
+    }
+
+    /** What all servers depend on is away for some seconds, again and again. Their checks may notice that or not. */
+    private void addSharedFaults(Dice dice) {
+        Behaviour fault = dice.oneOf(Behaviour.STARTING, Behaviour.STARTING, Behaviour.FROZEN, Behaviour.FAILS_PAGES);
+        for (double at = dice.between(BEGIN, 25); at < END - 12; at += dice.between(18, 30)) {
+            double from = at;
+            double length = dice.between(2, 10);
+            backend.eachServer().forEach(server -> add(server, fault, from, length));
         }
     }
 

@@ -94,6 +94,7 @@ final class WeightRules {
                     && !history.round.paused(from, to)
                     && history.commands(from, to).allMatch(command -> command.sets("state") || command.setsWeight())
                     && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to)
+                    && !Allowed.SLOW_AFTER_ITS_START.applies(history, server, to)
                     && !Allowed.SLOW_AT_THE_START.applies(history, server, to);
         });
     }

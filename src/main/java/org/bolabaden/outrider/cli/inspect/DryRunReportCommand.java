@@ -42,6 +42,13 @@ public final class DryRunReportCommand extends JsonOutputBaseCommand {
             if (!report.observing()) {
                 terminal.say("Outrider runs without --observe, so it adds nothing to this report.");
             }
+            report.unread()
+                    .forEach(gap -> terminal.say(String.format(
+                            Locale.ROOT,
+                            "Outrider could not read HAProxy's socket for %.0f s from %s, and saw nothing then: %s",
+                            gap.seconds(),
+                            gap.began().truncatedTo(ChronoUnit.SECONDS),
+                            why(gap))));
             report.backends().orElse(List.of()).forEach(backend -> print(terminal, backend));
             print(terminal, report.outages(), "AHEAD");
             print(terminal, report.slow(), "LASTED");

@@ -5,8 +5,10 @@ package org.bolabaden.outrider.config.registry;
  *
  * @param backend the name of HAProxy's backend
  * @param paused whether it is drained or in maintenance in HAProxy, so that its absence is planned
+ * @param unused whether HAProxy sends no clients to its backend, so that nobody misses it
  */
-public record FollowedServer(String backend, String name, boolean backup, boolean paused, Checking checking) {
+public record FollowedServer(
+        String backend, String name, boolean backup, boolean paused, boolean unused, Checking checking) {
     /** Returns the name as HAProxy's commands and log have it: {@code backend/server}. */
     public String fullName() {
         return backend + "/" + name;

@@ -17,6 +17,7 @@ final class EarlyMarkDownPolicy {
 
     private int failures;
     private Instant failingSince = Instant.MIN;
+    private Instant passedAt = Instant.MIN;
     private boolean clientsFail;
     private boolean connectionFailed;
     private ResponseCounts atLastPass = ResponseCounts.NONE;
@@ -25,7 +26,8 @@ final class EarlyMarkDownPolicy {
     private ResponseCounts latest = ResponseCounts.NONE;
 
     /**
-     * Takes the counts of the server's HTTP requests, and returns true if they have just confirmed its failed checks.
+     * Takes the counts of the server's HTTP requests, and returns true if they call for a check now: they have just
+     * confirmed the failed ones, or have begun to fail long before the next.
      */
     boolean count(ResponseCounts now) {
         if (now.answered() < latest.answered() || now.failed() < latest.failed()) {
@@ -35,10 +37,11 @@ final class EarlyMarkDownPolicy {
         if (now.answered() != latest.answered() || now.failed() < latest.failed()) {
             atLastSuccess = now;
         }
+        boolean failedBefore = requestsFail();
         latest = now;
         boolean confirmed = failures > 0 && !clientsFail && requestsFail();
         clientsFail |= confirmed;
-        return confirmed;
+        return confirmed || (requestsFail() && !failedBefore);
     }
 
     private boolean requestsFail() {
@@ -60,6 +63,7 @@ final class EarlyMarkDownPolicy {
         if (result.passed()) {
 
             failures = 0;
+            passedAt = result.at();
             clientsFail = false;
             connectionFailed = false;
             atLastPass = latest;
@@ -96,6 +100,18 @@ final class EarlyMarkDownPolicy {
     /** Returns true if the last result would take the server out. */
     boolean isAtLastStep(int fall) {
         return failures == fall;
+    }
+
+    boolean fails() {
+        return failures > 0;
+    }
+
+    Instant failingSince() {
+        return failingSince;
+    }
+
+    boolean hasPassedSince(Instant time) {
+        return !passedAt.isBefore(time);
     }
 
     boolean hasFailedFor(Duration time, Instant now) {

@@ -49,13 +49,16 @@ record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId
      * Returns true if weights alone decide which backend gets a request, and neither a cookie nor the open connections.
      */
     boolean goByWeight() {
-        return service.balance() == BalanceAlgorithm.ROUNDROBIN
-                && !service.site().sticky()
-                && service.route().filter(DiscoveredRoute::sticky).isEmpty();
+        return service.balance() == BalanceAlgorithm.ROUNDROBIN && !isSticky();
+    }
+
+    private boolean isSticky() {
+        return service.site().sticky()
+                || service.route().filter(DiscoveredRoute::sticky).isPresent();
     }
 
     /**
-     * Returns true if requests are split by weight between this backend and those copies, so that a lower weight moves
+     * Returns true if requests are split between this backend and those copies, so that a smaller share moves
      * requests to them. That is not so between a local backend and its standbys on other nodes, nor for a container
      * that has its own router in this node's Traefik.
      */
@@ -63,7 +66,7 @@ record HealthyUndrainedBackends(Service service, List<Backend> up, Set<BackendId
         List<Backend> others =
                 up.stream().filter(copy -> copies.contains(copy.id())).toList();
         boolean localCopy = others.stream().anyMatch(Backend::local);
-        return goByWeight()
+        return !isSticky()
                 && (backend.local() ? localCopy && service.route().isEmpty() : !localCopy && !others.isEmpty());
     }
 }

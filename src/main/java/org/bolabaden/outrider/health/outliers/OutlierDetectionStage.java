@@ -331,18 +331,25 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
     @Override
     public List<Cause> causes(Instant now) {
         return Stream.concat(
-                        report.causes(now, monotonicNow(), this::followedName).stream(),
+                        report.causes(now, monotonicNow(), id -> followed(id).map(FollowedServer::fullName)).stream(),
                         overloaded.entrySet().stream()
                                 .map(pool -> PoolWeightTrackers.overload(pool.getKey(), pool.getValue(), now)))
                 .toList();
     }
 
-    private Optional<String> followedName(BackendId id) {
+    private Tags tags(BackendId id) {
+        Tags own = Tags.of(
+                "service", id.service().value(), "backend", id.endpoint().toString());
+        return followed(id)
+                .map(server -> own.and("proxy", server.backend(), "server", server.name()))
+                .orElse(own);
+    }
+
+    private Optional<FollowedServer> followed(BackendId id) {
         return Stream.ofNullable(inputs.rotation().get().services().get(id.service()))
                 .flatMap(pool -> pool.service().backends().stream())
                 .filter(backend -> backend.id().equals(id))
                 .flatMap(backend -> backend.followed().stream())
-                .map(FollowedServer::fullName)
                 .findFirst();
     }
 
@@ -357,13 +364,6 @@ public final class OutlierDetectionStage implements Stage, DiagnosticsProvider {
                 "outrider.backend.ejected",
                 "1 while the backend is ejected, or gets only test traffic, because it failed clients'"
                         + " requests and another copy did not.",
-                () -> report.ejected().keySet().stream()
-                        .collect(Collectors.toMap(
-                                backend -> Tags.of(
-                                        "service",
-                                        backend.service().value(),
-                                        "backend",
-                                        backend.endpoint().toString()),
-                                _ -> 1)));
+                () -> report.ejected().keySet().stream().collect(Collectors.toMap(this::tags, _ -> 1)));
     }
 }

@@ -185,7 +185,8 @@ final class OutlierDetector {
         Set<BackendId> trusted = new HashSet<>(healthy.ids());
         trusted.removeAll(suspicions.keySet());
         trusted.remove(backend.id());
-        boolean shares = allowed == Ejections.ALL && healthy.sharesRequests(backend, trusted);
+        boolean shares = (allowed == Ejections.ALSO_BY_RESTS || (allowed == Ejections.ALL && healthy.goByWeight()))
+                && healthy.sharesRequests(backend, trusted);
         return switch (before) {
             case null ->
                 byFrontPage(backend.id(), 0, trusted, now)

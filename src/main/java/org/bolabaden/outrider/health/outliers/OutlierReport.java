@@ -123,7 +123,8 @@ record OutlierReport(
                 new Cause.About(
                         Optional.empty(),
                         Optional.of(service),
-                        Optional.of(backend.endpoint().toString())),
+                        Optional.of(backend.endpoint().toString()),
+                        server),
                 List.of());
     }
 }

@@ -240,13 +240,14 @@ final class PoolWeightTracker {
 
     /**
      * Weights have no say among copies that take turns, nor beside a container with Traefik's labels that cannot share
-     * its clients.
+     * its clients. A server that passes its checks, and that HAProxy has down for its errors, would return with them.
      */
-    private static Stream<Backend> weighable(Input input) {
+    private Stream<Backend> weighable(Input input) {
         Service service = input.healthy().service();
         List<Backend> up = input.healthy().up().stream()
                 .filter(backend -> !input.isEjected(backend.id()))
-                .filter(backend -> !input.balancing().down().contains(backend.id()))
+                .filter(backend ->
+                        !input.balancing().down().contains(backend.id()) || controller.hasFailedLately(backend.id()))
                 .toList();
         boolean fixed = service.copyPolicy().takesTurns()
                 || (input.hasLabels() && !input.canShare() && up.stream().anyMatch(Backend::local));

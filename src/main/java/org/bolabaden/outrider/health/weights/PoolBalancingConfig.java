@@ -21,6 +21,8 @@ public record PoolBalancingConfig(
         NONE,
         /** A lower weight would not move the requests, so a trial would prove nothing. */
         BY_FRONT_PAGE,
+        /** Under {@code leastconn}, rests move the requests of a trial in place of its weight. */
+        ALSO_BY_RESTS,
         ALL
     }
 }

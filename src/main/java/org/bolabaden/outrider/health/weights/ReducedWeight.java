@@ -1,19 +1,27 @@
 package org.bolabaden.outrider.health.weights;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.Percent;
 
 /**
  * The part of its weight that a server keeps.
  *
  * @param why the evidence, such as {@code slow: 260 ms, the others 52 ms}
+ * @param spared present if the pool can do without the server, and gives it requests only to see it recover: the time in
+ *     which equal servers get one request each
  */
-public record ReducedWeight(Percent percent, String why) {
+public record ReducedWeight(Percent percent, String why, Optional<Duration> spared) {
     /** The beginning of the reason of a server that loses weight for its latency. */
     public static final String SLOW = "slow: ";
 
     static final String ON_TRIAL = "on trial with a reduced weight, and may be ejected as an outlier, because ";
     static final String FAILURES = "% of its requests fail, while the others fail ";
     static final String RETURNING = "its weight is being restored gradually";
+
+    public ReducedWeight(Percent percent, String why) {
+        this(percent, why, Optional.empty());
+    }
 
     /** Returns true if the server loses weight because its requests fail. */
     public boolean isForErrors() {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.weights;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.Percent;
 
@@ -20,12 +21,15 @@ final class ServerWeightState {
     private static final double TRIAL_FAILURES = 0.25;
     // Each change is a new plan, so a smaller one than this factor is not passed on.
     private static final double MIN_CHANGE = 1.2;
+    // The others have room for all clients of a server that deserves no more than this.
+    private static final double SPARED = 0.15;
     // The figures in the reason are at most this old.
     private static final double REASON_MAX_AGE = 10;
 
     private final ServerLatencyTracker times = new ServerLatencyTracker();
     private final ServerErrorRateTracker errors = new ServerErrorRateTracker();
     private final ServerQueueEstimator queue = new ServerQueueEstimator();
+    private final WarmUp warmUp = new WarmUp();
     private double loweredFor;
     private double reportedFor;
     private boolean slow;
@@ -48,6 +52,10 @@ final class ServerWeightState {
     /** Returns true if the server has been lowered for a while, and the others have no room for all its clients. */
     boolean isNeeded() {
         return loweredFor > NEEDED_AFTER && loop.level() > 0.2;
+    }
+
+    WarmUp warmUp() {
+        return warmUp;
     }
 
     boolean isWhole() {
@@ -92,6 +100,7 @@ final class ServerWeightState {
         failing =
                 step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
         if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
+            warmUp.whole(step.elapsed());
             Optional<ReducedWeight> relieved = forBacklog(peers, step);
             restore();
             lowered = relieved;
@@ -100,6 +109,7 @@ final class ServerWeightState {
         double failures =
                 Math.max(suspicion.isPresent() ? TRIAL_FAILURES : 0, failing ? errors.rate() - 2 * peers.failing() : 0);
         RequestCost cost = RequestCost.of(slow ? times.mean() : peers.time(), failures, peers);
+        warmUp.lowered(slow && failures <= 0, times.steady(), step.elapsed());
         move(cost, suspicion.isPresent(), step);
         if (isWhole()) {
             boolean passing = slow && lowered.isPresent() && loweredFor < PASSING + PASSING_REQUESTS / step.fullRate();
@@ -108,8 +118,12 @@ final class ServerWeightState {
         }
         reportedFor += step.elapsed();
         if (hasMoved() || (lowered.isPresent() && reportedFor >= REASON_MAX_AGE)) {
-            lowered = Optional.of(
-                    new ReducedWeight(new Percent(Math.clamp(Math.round(100 * share()), 1, 99)), why(cost, suspicion)));
+            lowered = Optional.of(new ReducedWeight(
+                    new Percent(Math.clamp(Math.round(100 * share()), 1, 99)),
+                    why(cost, suspicion),
+                    Optional.of(Duration.ofMillis(Math.round(1e3 / Math.max(step.fullRate(), 1e-3))))
+                            .filter(_ -> share()
+                                    <= Math.max(SPARED, MIN_CHANGE * minShare(cost.isMostlyFailures(), step)))));
             reportedFor = 0;
         }
         return false;
@@ -141,9 +155,9 @@ final class ServerWeightState {
 
     private void move(RequestCost cost, boolean atOnce, Step step) {
         WeightFeedbackLoop.Pull pull = new WeightFeedbackLoop.Pull(
-                cost.deserved(),
+                warmUp.isOn() ? Math.max(cost.deserved(), WarmUp.SHARE) : cost.deserved(),
                 minShare(cost.isMostlyFailures(), step),
-                relief(cost, step) + DAMPING * cost.advantage(),
+                relief(cost, step) + (warmUp.isOn() ? 0 : DAMPING * cost.advantage()),
                 Math.max(1, 2 * (step.delay() + cost.peers().time())));
         if (atOnce) {
             loop.cut(pull);
@@ -158,7 +172,8 @@ final class ServerWeightState {
      */
     private double relief(RequestCost cost, Step step) {
         PoolRequestTotals peers = cost.peers();
-        double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
+        double expected = step.fullRate()
+                * (warmUp.isOn() ? warmUp.coldTime() : Math.min(peers.unloaded(), loop.level() * cost.time()));
         double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
         // The number of open requests varies by its square root even without a queue. That must not stir a trickle.
         double chance = 0.7 * Math.sqrt(step.fullRate() * peers.unloaded()) * Math.max(0, 1 - 4 * loop.level());
@@ -175,6 +190,7 @@ final class ServerWeightState {
         return slow && cost.deserved() < 1
                 ? ReducedWeight.SLOW + millis(times.mean()) + ", the others "
                         + millis(cost.peers().time())
+                        + (warmUp.isOn() ? "; it gets clients to warm up after its start" : "")
                 : ReducedWeight.RETURNING;
     }
 

@@ -38,6 +38,8 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * {@link WeightFeedbackLoop} corrects the share by the requests that wait now, as {@code leastconn} would. While any server sheds load, a whole
  * server is relieved of a backlog too.
  *
+ * <p>A server that stays slow after its start gets a {@link WarmUp}.
+ *
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link CanaryOverloadGuard}.
  * Nor is a quick refusal spare capacity: {@link RefusalGuard} undoes any shift of load that brings more 4xx or 5xx, and
@@ -62,6 +64,8 @@ public final class WeightController {
     // A server that is this many times faster than normal is no baseline at all.
     private static final double TOO_FAST = 4;
     private static final double OVERLOAD_AFTER = 3;
+    // After Outrider's own start, the servers pass their first checks one by one.
+    private static final double ASSEMBLED_AFTER = 5;
     // In some pools queues come and go by chance. Each such false alert doubles the evidence that the next one needs.
     private static final double MAX_CAUTION = 8;
     private static final double CAUTION_MEMORY = 600;
@@ -80,6 +84,7 @@ public final class WeightController {
     private final Ewma elsewhere = new Ewma();
     private final Ewma served = new Ewma();
     private final Map<BackendId, SpilloverLimit> spilloverLimits = new HashMap<>();
+    private double age;
     private double overloadedFor;
     private double caution = 1;
 
@@ -150,7 +155,7 @@ public final class WeightController {
     }
 
     private boolean hasErrors(ServerTrafficSample sample) {
-        return sample.suspicion().isPresent() || server(sample).errors().rate() > NOTABLE_ERRORS;
+        return sample.suspicion().isPresent() || hasFailedLately(sample.id());
     }
 
     /**
@@ -206,6 +211,12 @@ public final class WeightController {
         return capacity.isLacking() || guards.stream().anyMatch(RefusalGuard::isWaiting);
     }
 
+    /** Returns true if a notable part of the server's last requests has failed. */
+    public boolean hasFailedLately(BackendId id) {
+        ServerWeightState server = servers.get(id);
+        return server != null && server.errors().rate() > NOTABLE_ERRORS;
+    }
+
     /** Begins with a wait, because the servers refused load before Outrider's restart. */
     public void assumeRefusals() {
         capacity.assumeLacking();
@@ -231,6 +242,12 @@ public final class WeightController {
 
     private void record(List<ServerTrafficSample> samples, double elapsed) {
         servers.keySet().retainAll(samples.stream().map(ServerTrafficSample::id).collect(Collectors.toSet()));
+        if (age > ASSEMBLED_AFTER) {
+            samples.stream()
+                    .filter(sample -> !servers.containsKey(sample.id()))
+                    .forEach(sample -> server(sample).warmUp().started());
+        }
+        age += elapsed;
         elsewhere.fade(elapsed / RATE_MEMORY);
         PoolRequestTotals before = sum(samples);
         for (ServerTrafficSample sample : samples) {

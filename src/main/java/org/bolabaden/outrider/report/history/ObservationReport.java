@@ -14,6 +14,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  *
  * @param observing false if Outrider manages HAProxy now, and adds no observations
  * @param backends what Outrider would have done to each backend; absent from the sidecar of an earlier release
+ * @param unread the times of which the report knows nothing, because HAProxy's socket could not be read
  */
 @RegisterForReflection
 public record ObservationReport(
@@ -21,7 +22,8 @@ public record ObservationReport(
         ObservationGroup outages,
         ObservationGroup slow,
         ObservationGroup unconfirmed,
-        Optional<List<DryRunBackendReport>> backends)
+        Optional<List<DryRunBackendReport>> backends,
+        List<Observation> unread)
         implements JsonRecord {
     /**
      * The observations of one kind. The sums cover the whole period.
@@ -59,7 +61,10 @@ public record ObservationReport(
                         "Outrider would have kept a server out for",
                         only(Finding.UNCONFIRMED, all),
                         limit),
-                Optional.of(DryRunBackendReport.of(actions, all)));
+                Optional.of(DryRunBackendReport.of(
+                        actions,
+                        all.stream().filter(one -> one.kind() != Finding.UNREAD).toList())),
+                only(Finding.UNREAD, all).stream().limit(limit).toList());
     }
 
     private static List<Observation> only(Finding kind, List<Observation> all) {

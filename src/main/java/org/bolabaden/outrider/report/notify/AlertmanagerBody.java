@@ -97,6 +97,12 @@ public final class AlertmanagerBody {
                         });
         key.service().ifPresent(service -> labels.put("service", service));
         key.backend().ifPresent(backend -> labels.put("backend", backend));
+        // HAProxy's own exporter has these two.
+        line.alert()
+                .flatMap(firing -> firing.cause().about().server())
+                .map(name -> name.split("/", 2))
+                .filter(names -> names.length == 2)
+                .ifPresent(names -> labels.put("proxy", names[0]).put("server", names[1]));
         line.alert().ifPresent(firing -> labels.put("subject", PrintableText.line(firing.subject(), MAX_LABEL)));
         alert.putObject("annotations")
                 .put(

@@ -218,7 +218,11 @@ final class ServiceFaultDiagnoser {
                         .orElse("Look at that backend and its log. 'outrider probe " + service.name()
                                 + "' checks it again."),
                 backend.since(),
-                new Cause.About(Optional.of(backend.node()), Optional.of(service.name()), Optional.of(backend.name())),
+                new Cause.About(
+                        Optional.of(backend.node()),
+                        Optional.of(service.name()),
+                        Optional.of(backend.name()),
+                        backend.server()),
                 List.of());
     }
 }

@@ -25,9 +25,17 @@ public record Cause(
         About about,
         List<String> down) {
 
-    /** The node, service or backend that a cause concerns. If all are absent, it concerns the configuration. */
-    public record About(Optional<String> node, Optional<String> service, Optional<String> backend) {
+    /** The node, service or backend that a cause concerns. If all are absent, it concerns the configuration.
+     *
+     * @param server the backend's name in a followed HAProxy: {@code backend/server}
+     */
+    public record About(
+            Optional<String> node, Optional<String> service, Optional<String> backend, Optional<String> server) {
         public static final About CONFIGURATION = new About(Optional.empty(), Optional.empty(), Optional.empty());
+
+        public About(Optional<String> node, Optional<String> service, Optional<String> backend) {
+            this(node, service, backend, Optional.empty());
+        }
 
         public static About ofNode(String node) {
             return new About(Optional.of(node), Optional.empty(), Optional.empty());

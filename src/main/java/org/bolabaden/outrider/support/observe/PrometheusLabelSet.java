@@ -2,6 +2,7 @@ package org.bolabaden.outrider.support.observe;
 
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Labels that many series share, such as those of one backend: escaped and encoded for Prometheus' text format once.
@@ -34,6 +35,12 @@ public final class PrometheusLabelSet {
      */
     public static PrometheusLabelSet ofBackend(String service, String backend, String node) {
         return new PrometheusLabelSet("service", service, "backend", backend, "node", node);
+    }
+
+    /** Returns a copy with a further label. */
+    public PrometheusLabelSet and(String name, String value) {
+        return new PrometheusLabelSet(
+                Stream.concat(Stream.of(namesAndValues), Stream.of(name, value)).toArray(String[]::new));
     }
 
     /** Passes each label's name and value to the consumer, in order. */

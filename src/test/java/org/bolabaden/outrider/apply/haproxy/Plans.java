@@ -105,6 +105,15 @@ public final class Plans {
     }
 
     public Plans lowered(String host, int port, int percent) {
+        return reduced(host, port, percent, false);
+    }
+
+    /** Adds a server that the pool can do without. */
+    public Plans spared(String host, int port, int percent) {
+        return reduced(host, port, percent, true);
+    }
+
+    private Plans reduced(String host, int port, int percent, boolean spared) {
         services.get(service)
                 .add(new ServerPlan(
                         backend(host, port, Optional.empty()),
@@ -115,7 +124,10 @@ public final class Plans {
                         ServerStateRule.WEIGHTS,
                         "test",
                         ServerStateChangeOptions.PLAIN,
-                        Optional.of(new ReducedWeight(new Percent(percent), "slow"))));
+                        Optional.of(new ReducedWeight(
+                                new Percent(percent),
+                                "slow",
+                                Optional.of(Duration.ofMillis(10)).filter(_ -> spared)))));
         return this;
     }
 

@@ -30,10 +30,12 @@ class EarlyMarkDownPoliciesTest {
     void aPoolThatHasRefusedLoadLosesNoServerBeforeHaproxysFall(
             boolean refused, boolean checked, int thirdFailureAt, @TempDir Path home) throws Exception {
         List<Instant> counted = new ArrayList<>();
-        EarlyMarkDownPolicies policies = new EarlyMarkDownPolicies((_, result) -> {
-            counted.add(result.at());
-            return Duration.ofSeconds(1);
-        });
+        EarlyMarkDownPolicies policies = new EarlyMarkDownPolicies(
+                (_, result) -> {
+                    counted.add(result.at());
+                    return Duration.ofSeconds(1);
+                },
+                _ -> {});
         Files.writeString(home.resolve("watcher.yaml"), "node: here\n");
         policies.configure(new Configuration(
                 new ConfigurationDirectory(home, Map.of()).settings(),

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.health.weights;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +160,11 @@ class WeightControllerTest {
                         new WeightController.Rules(Optional.of(new Percent(25)), true),
                         hundred(ONE, 0.26, 0, 0),
                         hundred(TWO, 0.052, 0, 0)))
-                .isEqualTo(Map.of(ONE, new ReducedWeight(new Percent(25), "slow: 260 ms, the others 52 ms")));
+                .extractingFromEntries(
+                        Map.Entry::getKey,
+                        one -> one.getValue().percent(),
+                        one -> one.getValue().why())
+                .containsExactly(tuple(ONE, new Percent(25), "slow: 260 ms, the others 52 ms"));
     }
 
     @Test

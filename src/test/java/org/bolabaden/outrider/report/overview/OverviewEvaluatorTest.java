@@ -112,7 +112,7 @@ class OverviewEvaluatorTest {
                 BACKEND.backendTls(),
                 BACKEND.check(),
                 BACKEND.protocol(),
-                Optional.of(new FollowedServer("site", "s0", false, false, FollowedServer.Checking.REGULARLY)));
+                Optional.of(new FollowedServer("site", "s0", false, false, false, FollowedServer.Checking.REGULARLY)));
         NodeState planned = state(new Situation().up(followed).decide().plan(), way("site", Result.ANSWERED));
         BackendsReceivingTraffic moved = _ -> new BackendsReceivingTraffic.Served(Map.of(
                 BACKEND.id(),

@@ -25,6 +25,8 @@ public final class BackendKeywords {
         OTHER_PATH,
         /** Clients do not go to the server's own address. */
         OTHER_DESTINATION,
+        /** HAProxy may send a mail for each change of a server's state. */
+        SENDS_MAIL,
         UNKNOWN
     }
 
@@ -33,13 +35,15 @@ public final class BackendKeywords {
             "cookie persist stick use-server option/prefer-last-server",
             Effect.OTHER_PATH,
             "source",
+            Effect.SENDS_MAIL,
+            "email-alert",
             Effect.OTHER_DESTINATION,
             "dispatch transparent option/transparent action/set-dst action/set-dst-port",
             Effect.NONE,
             """
             .alert .diag .elif .else .endif .if .notice .warning
             acl backlog balance be-unpublished bind bind-process capture clitcpka-cnt clitcpka-idle clitcpka-intvl clitimeout compression
-            contimeout crt declare default-server default_backend description disabled dynamic-cookie-key email-alert enabled
+            contimeout crt declare default-server default_backend description disabled dynamic-cookie-key enabled
             error-log-format errorfile errorfiles errorloc errorloc302 errorloc303 external-check filter filter-sequence force-be-switch
             force-persist fullconn guid hash-balance-factor hash-preserve-affinity hash-type http-after-response http-check http-error
             http-response http-reuse http-send-name-header id ignore-persist load-server-state-from-file log log-format log-format-sd

@@ -6,7 +6,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.BackendKeywords.Effect;
@@ -40,11 +39,6 @@ public record BackendSettings(
     private static final Pattern MAY_FIND_PRIMARY = Pattern.compile(
             "(?s)(use-server|external-check|option (?!tcp-check|redis-check)\\S*(chk|check)|tcp-check expect (?!r?string \\S*(PONG|OK)\\S*$))(\\b|\\W).*");
 
-    // A rule that only asks whether any server is left is not matched, since the last server is HAProxy's to take out.
-    private static final Pattern COUNTING =
-            Pattern.compile("(?<![\\w-])(nbsrv|srv_is_up|connslots)(?:\\(([^/)\\s]*+)(/)?[^)\\s]*+\\))?+"
-                    + "(?![\\w-]| (?:-m int )?(?:lt 1|ge 1|le 0|gt 0|eq 0|0)(?![\\w:]))");
-
     /**
      * Reads the backends of HAProxy's files, by their names.
      *
@@ -52,7 +46,7 @@ public record BackendSettings(
      */
     public static Map<String, BackendSettings> byBackend(String text, boolean changed) {
         List<ProxySection> sections = ProxySection.of(text, false);
-        Map<String, String> counted = counted(sections);
+        CountingRules counting = CountingRules.of(sections);
         boolean complete = !changed && !hasConditionalDefaults(sections);
         Map<String, List<Line>> lines = new HashMap<>();
         sections.stream()
@@ -60,7 +54,7 @@ public record BackendSettings(
                 .forEach(section -> lines.computeIfAbsent(section.name(), _ -> new ArrayList<>())
                         .addAll(section.lines()));
         Map<String, BackendSettings> backends = new HashMap<>();
-        lines.forEach((name, own) -> backends.put(name, of(own, Optional.ofNullable(counted.get(name)), complete)));
+        lines.forEach((name, own) -> backends.put(name, of(own, counting.fetchOn(name), complete)));
         return backends;
     }
 
@@ -74,23 +68,6 @@ public record BackendSettings(
             open += section.conditionsOpened();
         }
         return false;
-    }
-
-    private static Map<String, String> counted(List<ProxySection> sections) {
-        Map<String, String> counted = new HashMap<>();
-        for (ProxySection section : sections) {
-            for (Line line : section.lines()) {
-                boolean decides =
-                        line.word(0).equals("acl") || !line.condition().isEmpty();
-                for (Matcher fetch = COUNTING.matcher(decides ? line.text() : ""); fetch.find(); ) {
-                    boolean own = fetch.group(2) == null
-                            || fetch.group(2).isEmpty()
-                            || (fetch.group(1).equals("srv_is_up") && fetch.group(3) == null);
-                    counted.putIfAbsent(own ? section.name() : fetch.group(2), fetch.group(1));
-                }
-            }
-        }
-        return counted;
     }
 
     private static BackendSettings of(List<Line> lines, Optional<String> countedBy, boolean complete) {

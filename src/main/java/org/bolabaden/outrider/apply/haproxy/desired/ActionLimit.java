@@ -31,7 +31,9 @@ public record ActionLimit(Kind kind, String reason) {
         /** Something else sets the weights again and again. */
         CONTESTED_WEIGHTS(Set.of(WEIGHTS, EJECT), Set.of()),
         /** The weights are not Outrider's to set, or the algorithm does not spread clients by them. */
-        FIXED_WEIGHTS(Set.of(EJECT), Set.of(WEIGHTS));
+        FIXED_WEIGHTS(Set.of(EJECT), Set.of(WEIGHTS)),
+        /** Under {@code leastconn}, a server with a small share cannot be made to rest. */
+        NO_RESTS(Set.of(), Set.of());
 
         private final Set<BackendAction> unlessOptedIn;
         private final Set<BackendAction> always;

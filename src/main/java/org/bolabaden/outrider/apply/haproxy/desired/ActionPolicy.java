@@ -20,6 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.ActionChoices;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.PrintableText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says which actions a hand-written backend allows. This is the only place that decides it. Pure.
@@ -58,6 +59,10 @@ public final class ActionPolicy {
         return SPREADING.contains(algorithm);
     }
 
+    public static boolean goesByIdleness(@Nullable ProxyStats backend) {
+        return backend != null && backend.algorithm().equals("leastconn");
+    }
+
     /** Returns what the backend of a service allows. */
     AllowedActions of(String backend, ServicePlan service) {
         boolean byRole = service.singlePrimary() || service.service().readsOf().isPresent();
@@ -85,11 +90,13 @@ public final class ActionPolicy {
         private final List<ActionLimit> limits = new ArrayList<>();
         private final List<ServerState> backendServers;
         private final BackendSettings file;
+        private final boolean isMissingInFiles;
         private final Optional<ProxyStats> row;
 
         Conditions(String backend) {
             backendServers = servers.getOrDefault(backend, List.of());
             file = settings.getOrDefault(backend, BackendSettings.UNREAD);
+            isMissingInFiles = !settings.isEmpty() && !settings.containsKey(backend);
             row = Optional.ofNullable(actual.backendStats().get(backend));
         }
 
@@ -102,7 +109,16 @@ public final class ActionPolicy {
             ofBalancing();
             ofRemoval();
             ofWeights();
+            if (backendServers.stream().anyMatch(server -> isActive(server) && !server.checkConfigured())) {
+                limitRests("no 'check' would end a rest after a crash of Outrider's");
+            }
             return limits;
+        }
+
+        private void limitRests(String reason) {
+            if (goesByIdleness(row.orElse(null))) {
+                limit(Kind.NO_RESTS, reason);
+            }
         }
 
         private void ofOperator() {
@@ -124,6 +140,7 @@ public final class ActionPolicy {
                 case OTHER_PATH ->
                     limit(Kind.UNSAFE_REMOVAL, "with " + quoted + " HAProxy takes another path to the servers");
                 case OTHER_DESTINATION -> limit(Kind.UNSAFE, quoted + " sends clients to another address");
+                case SENDS_MAIL -> limitRests(quoted + " would report each rest");
                 case UNKNOWN -> limit(Kind.UNSAFE, "Outrider does not know " + quoted);
                 case NONE -> {}
             }
@@ -174,7 +191,13 @@ public final class ActionPolicy {
                     server -> server.ref().server() + " takes its state from another server by 'track'");
             file.countedBy()
                     .ifPresent(fetch -> limit(
-                            Kind.UNSAFE_REMOVAL, "a rule with " + quoted(fetch) + " depends on its servers' states"));
+                            fetch.contains("weight") ? Kind.UNSAFE : Kind.UNSAFE_REMOVAL,
+                            "a rule with " + quoted(fetch) + " depends on its servers' states"));
+            if (isMissingInFiles) {
+                limit(
+                        Kind.UNSAFE,
+                        "no backend of its haproxy.cfg has that name (set haproxy.config to all of HAProxy's files)");
+            }
         }
 
         private void ofWeights() {

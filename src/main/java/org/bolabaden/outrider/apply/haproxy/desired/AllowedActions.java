@@ -51,6 +51,20 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
                                 kind -> kind == ActionLimit.Kind.UNSAFE || kind == ActionLimit.Kind.CONTESTED_WEIGHTS);
     }
 
+    /** A rest is a weight in effect, and a removal for as long as it lasts. */
+    public boolean allowsRests() {
+        return allows(BackendAction.WEIGHTS)
+                && allows(BackendAction.EJECT)
+                && againstRests().isEmpty();
+    }
+
+    private Optional<String> againstRests() {
+        return limits.stream()
+                .filter(limit -> limit.kind() == ActionLimit.Kind.NO_RESTS)
+                .map(ActionLimit::reason)
+                .findFirst();
+    }
+
     /** Returns why the action is not allowed; empty if it is. */
     public Optional<String> reasonAgainst(BackendAction action) {
         return choices.optsOut(action)
@@ -82,6 +96,10 @@ public record AllowedActions(List<ActionLimit> limits, ActionChoices choices) {
                 .append(actions.stream().map(BackendAction::noun).collect(Collectors.joining(" or ")))
                 .append(", because ")
                 .append(reason));
+        againstRests()
+                .filter(_ -> allows(BackendAction.WEIGHTS) && allows(BackendAction.EJECT))
+                .ifPresent(reason ->
+                        line.append("; an idle server keeps its turn, because ").append(reason));
         return line.toString();
     }
 

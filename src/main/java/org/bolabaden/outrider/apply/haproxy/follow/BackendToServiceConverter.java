@@ -33,6 +33,7 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * disables.
  *
  * @param file the backend's check in haproxy.cfg; empty if that cannot be read
+ * @param unused whether HAProxy sends it no clients
  */
 record BackendToServiceConverter(
         ServiceName name,
@@ -40,7 +41,8 @@ record BackendToServiceConverter(
         ActualState actual,
         HaproxyBackendOverride entry,
         Optional<HaproxyCfgHealthCheck> file,
-        HealthCheckDefinition.Schedule schedule) {
+        HealthCheckDefinition.Schedule schedule,
+        boolean unused) {
     Optional<Service> service() {
         List<Backend> backends = backends();
         if (backends.isEmpty()) {
@@ -130,6 +132,7 @@ record BackendToServiceConverter(
                         server.ref().server(),
                         actual.backup(server.ref()),
                         paused,
+                        unused,
                         checking(server, check.isPresent()))));
     }
 

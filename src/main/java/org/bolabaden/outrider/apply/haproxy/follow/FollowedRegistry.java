@@ -49,7 +49,8 @@ record FollowedRegistry(
             Registry written,
             HealthCheckDefinition.Schedule schedule,
             ActualState actual,
-            Map<String, HaproxyCfgHealthCheck> checks) {
+            Map<String, HaproxyCfgHealthCheck> checks,
+            Set<String> unused) {
         Map<String, List<ServerState>> backends = new TreeMap<>(actual.byBackend());
         backends.keySet()
                 .removeAll(
@@ -71,7 +72,13 @@ record FollowedRegistry(
                         .map(ServerState::ref)
                         .forEach(leftOut::add);
                 new BackendToServiceConverter(
-                                name, servers, actual, entry, Optional.ofNullable(checks.get(backend)), schedule)
+                                name,
+                                servers,
+                                actual,
+                                entry,
+                                Optional.ofNullable(checks.get(backend)),
+                                schedule,
+                                unused.contains(backend))
                         .service()
                         .ifPresent(service -> all.put(name, service));
                 if (!all.containsKey(name) && waitsForResolver(servers)) {

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.cfg.SwitchableBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyConfigLocator;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -32,6 +34,9 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
     private final Map<String, String> seen = new ConcurrentHashMap<>();
     private Optional<ActualState> actual = Optional.empty();
     private Map<String, HaproxyCfgHealthCheck> checks = Map.of();
+    private final UnusedBackends use = new UnusedBackends();
+    private Set<String> switchable = Set.of();
+    private Set<String> unused = Set.of();
     private List<Object> lastInputs = List.of();
     private volatile FollowedRegistry services;
     private volatile boolean fileChanged;
@@ -65,11 +70,11 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
             return user;
         }
         ActualState now = actual.get();
-        List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
+        List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks, unused);
         if (!inputs.equals(lastInputs)) {
             lastInputs = inputs;
             services = FollowedRegistry.of(
-                    user.registry(), user.settings().healthChecks().schedule(), now, checks);
+                    user.registry(), user.settings().healthChecks().schedule(), now, checks, unused);
             services.registry()
                     .services()
                     .keySet()
@@ -92,8 +97,10 @@ public final class HaproxyBackendDiscovery implements DiagnosticsProvider {
             HaproxyConfigLocator.Found found = new HaproxyConfigLocator(config, List.of()).read(now.worker());
             fileChanged = found.changed();
             checks = HaproxyCfgHealthCheck.byBackend(found.text(), found.changed());
+            switchable = SwitchableBackends.of(found.text());
             lastInputs = List.of();
         }
+        unused = use.after(now, switchable);
         actual = Optional.of(now);
         return !running().registry().equals(before);
     }

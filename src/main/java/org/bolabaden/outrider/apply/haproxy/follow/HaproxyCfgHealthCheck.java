@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.follow;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.bolabaden.outrider.config.registry.BackendProtocol;
 import org.bolabaden.outrider.config.registry.RoleChecks;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
 
 /** What haproxy.cfg says of one backend's health check and servers. It has no effects, and is not thread-safe. */
 final class HaproxyCfgHealthCheck {
@@ -32,6 +34,7 @@ final class HaproxyCfgHealthCheck {
     private final Map<String, ServerCheckOptions> templates = new HashMap<>();
     private final Optional<HealthCheckCopier> copier;
     private final Optional<String> timeout;
+    private final boolean http;
     private final boolean namesRole;
     private final boolean checksTls;
     private final List<Integer> clientPorts;
@@ -39,6 +42,7 @@ final class HaproxyCfgHealthCheck {
     private HaproxyCfgHealthCheck(
             ProxySection section, Optional<ProxySection> certain, List<HaproxyFrontends.Bind> binds) {
         copier = certain.map(HealthCheckCopier::new);
+        http = section.isHttp();
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
         UnimportedConfigLines lines = new UnimportedConfigLines(section);
@@ -134,7 +138,10 @@ final class HaproxyCfgHealthCheck {
                         .flatMap(schedule -> copier.get().of(server, options, schedule)));
     }
 
-    /** A healthy server is asked no more often than the file says, and has as long to answer. */
+    /**
+     * A healthy server is asked no more often than the file says, and has as long to answer. In {@code mode http} a long
+     * interval does not prolong that, since a timeout counts there only if clients hang too.
+     */
     private Optional<HealthCheckDefinition.Schedule> schedule(
             ServerCheckOptions options, HealthCheckDefinition.Schedule usual) {
         String inter = options.value("inter").orElse(DEFAULT_INTERVAL);
@@ -142,7 +149,13 @@ final class HaproxyCfgHealthCheck {
                 .flatMap(interval -> duration(timeout.orElse(inter))
                         .map(limit -> new HealthCheckDefinition.Schedule(
                                 between(usual.interval(), interval, Duration.ofDays(1)),
-                                between(usual.timeout(), limit, Duration.ofMinutes(1)))));
+                                between(
+                                        usual.timeout(),
+                                        limit,
+                                        http && timeout.isEmpty()
+                                                ? Collections.max(
+                                                        List.of(usual.timeout(), HaproxyCheckTiming.DEFAULT_INTERVAL))
+                                                : Duration.ofMinutes(1)))));
     }
 
     private static Duration between(Duration min, Duration desired, Duration max) {

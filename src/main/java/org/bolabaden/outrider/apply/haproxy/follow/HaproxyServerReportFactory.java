@@ -73,7 +73,8 @@ record HaproxyServerReportFactory(ActualState actual, HaproxyCheckTimings checks
 
     private static HaproxyServerReport.Outcome response(ServerState server, ProxyStats row) {
         return switch (HealthCheckTypeDetector.result(row)) {
-            case "", "INI", "UNK" -> HaproxyServerReport.Outcome.PENDING;
+            // With HANA, "observe" has counted clients' errors, and no check has failed.
+            case "", "INI", "UNK", "HANA" -> HaproxyServerReport.Outcome.PENDING;
             case "L4OK", "L6OK", "L7OK", "L7OKC", "PROCOK" -> HaproxyServerReport.Outcome.PASSED;
             case "L4CON", "L4TOUT" -> HaproxyServerReport.Outcome.NO_CONNECTION;
             case "L7STS", "L7RSP" ->

@@ -76,6 +76,9 @@ public sealed interface RuntimeApiCommand {
 
     record HealthUp(ServerRef server) implements RuntimeApiCommand {}
 
+    /** Has the balancer pass the server over until its next check passes. Its sessions go on. */
+    record HealthStopping(ServerRef server) implements RuntimeApiCommand {}
+
     /** Asks how many sessions the servers of this server's backend have; changes nothing. */
     record CountSessions(ServerRef server) implements RuntimeApiCommand {}
 
@@ -102,6 +105,7 @@ public sealed interface RuntimeApiCommand {
 
             case HealthDown _ -> "set server " + server() + " health down";
             case HealthUp _ -> "set server " + server() + " health up";
+            case HealthStopping _ -> "set server " + server() + " health stopping";
             case CountSessions _ -> ProxyStats.servers(server().backend());
             case ShutSessions _ -> "shutdown sessions server " + server();
         };

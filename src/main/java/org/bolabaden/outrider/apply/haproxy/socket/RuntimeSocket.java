@@ -17,8 +17,8 @@ public final class RuntimeSocket {
      */
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(1);
 
-    // HAProxy 3.2 refuses a line longer than 16,000 bytes and runs none of its commands.
-    private static final int MAX_LINE = 15_000;
+    /** The length of a line that fits HAProxy's usual buffer. */
+    public static final int MAX_LINE = 15_000;
 
     private final String address;
     private final SocketExchange exchange;
@@ -89,6 +89,11 @@ public final class RuntimeSocket {
         return responses(exchange.lines(String.join(";", requests)), requests);
     }
 
+    /** Returns the length of a line that fits the buffer of the worker which was read last. */
+    public int maxLine() {
+        return stateTables.buffer().scaled(MAX_LINE);
+    }
+
     /** Returns the only safe way to send {@code show servers state}. */
     public StateTableReader stateTables() {
         return stateTables;
@@ -125,7 +130,7 @@ public final class RuntimeSocket {
     /** Sends the commands in their order, and returns what HAProxy said to each. */
     public List<RuntimeReply> send(List<RuntimeApiCommand> commands) throws IOException {
         List<RuntimeReply> replies = new ArrayList<>(commands.size());
-        for (List<RuntimeApiCommand> line : pack(commands)) {
+        for (List<RuntimeApiCommand> line : pack(commands, maxLine())) {
             String response = exchange.request(
                     String.join(";", line.stream().map(RuntimeApiCommand::line).toList()));
             List<String> texts = line.size() == 1 ? List.of(response) : split(response);
@@ -145,7 +150,7 @@ public final class RuntimeSocket {
      * do not fit one line. A single-primary pool's {@code new ready; old maint} always fits, unless it has 25 servers
      * with the longest names.
      */
-    public static List<List<RuntimeApiCommand>> pack(List<RuntimeApiCommand> commands) {
+    public static List<List<RuntimeApiCommand>> pack(List<RuntimeApiCommand> commands, int maxLine) {
         List<List<RuntimeApiCommand>> lines = new ArrayList<>();
         List<RuntimeApiCommand> line = new ArrayList<>();
         int length = 0;
@@ -154,7 +159,7 @@ public final class RuntimeSocket {
             int more = command.line().length() + 1;
             boolean begins = i == 0 || !sameBackend(command, commands.get(i - 1));
             int run = begins ? run(commands, i) : more;
-            boolean full = length + more >= MAX_LINE || (length + run >= MAX_LINE && run < MAX_LINE);
+            boolean full = length + more >= maxLine || (length + run >= maxLine && run < maxLine);
             if (!line.isEmpty() && (full || command.alone() || line.getLast().alone())) {
                 lines.add(line);
                 line = new ArrayList<>();

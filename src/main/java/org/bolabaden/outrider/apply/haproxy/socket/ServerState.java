@@ -27,6 +27,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param checkAddress which address the check asks; empty: the address that sessions go to
  * @param tls whether HAProxy connects with TLS
  * @param fromSrvRecord whether an SRV record gives it its address, port and weight
+ * @param lastCheck how its last check has ended
  */
 public record ServerState(
         ServerRef ref,
@@ -42,7 +43,8 @@ public record ServerState(
         int checkPort,
         Optional<String> checkAddress,
         boolean tls,
-        boolean fromSrvRecord) {
+        boolean fromSrvRecord,
+        LastCheck lastCheck) {
     private static final String VERSION = "1";
     private static final int FORCED_MAINT = 1;
     private static final int INHERITED_MAINT = 2;
@@ -52,6 +54,23 @@ public record ServerState(
     private static final int UNRESOLVED = 32;
     private static final int STOPPING = 3;
     private static final int ANY_MAINT_OR_DRAIN = 1 | 2 | 8 | 16 | 32;
+
+    /** The result of HAProxy's own check. */
+    public enum LastCheck {
+        PASSED,
+        /** The server has asked for no new sessions through {@code disable-on-404}. */
+        ASKED_TO_STOP,
+        OTHER;
+
+        /** Reads HAProxy's number for L4OK, L6OK, L7OK, PROCOK and L7OKC. */
+        static LastCheck of(long status) {
+            return switch ((int) status) {
+                case 6, 9, 15, 20 -> PASSED;
+                case 16 -> ASKED_TO_STOP;
+                default -> OTHER;
+            };
+        }
+    }
 
     /** Creates the state of a server without TLS that is checked at its own address. */
     public ServerState(
@@ -80,7 +99,8 @@ public record ServerState(
                 checkPort,
                 Optional.empty(),
                 false,
-                false);
+                false,
+                LastCheck.OTHER);
     }
 
     /**
@@ -101,7 +121,12 @@ public record ServerState(
 
     /** Returns true if the server is up but asked for no new sessions through {@code disable-on-404} ({@code NOLB}). */
     public boolean stopping() {
-        return operational == STOPPING;
+        return operational == STOPPING && (lastCheck == LastCheck.ASKED_TO_STOP || !checkEnabled());
+    }
+
+    /** Returns true if a command has set the server to {@code NOLB}, which its next passed check ends. */
+    public boolean resting() {
+        return operational == STOPPING && lastCheck != LastCheck.ASKED_TO_STOP;
     }
 
     /** Returns true if the server is in maintenance, for whatever reason. */
@@ -229,7 +254,8 @@ public record ServerState(
                 (int) row.number("srv_check_port"),
                 text(row, "srv_check_addr"),
                 row.text("srv_use_ssl").equals("1"),
-                text(row, "srvrecord").isPresent());
+                text(row, "srvrecord").isPresent(),
+                LastCheck.of(row.number("srv_check_status")));
     }
 
     private static Optional<String> text(ResponseTableCursor row, String column) {

@@ -67,6 +67,14 @@ public final class SocketAdminAccessStatus {
                     "Give Outrider the address of the line 'stats socket ADDRESS mode 660 level admin' under 'global' in haproxy.cfg.");
             return;
         }
+        if (why instanceof UnreadableReplyException reply && !reply.isEmpty()) {
+            fault = new SocketMisconfiguration(
+                    SocketMisconfiguration.Type.UNREADABLE,
+                    String.valueOf(reply.getMessage()),
+                    "Check that " + socket
+                            + " is the 'stats socket' of a HAProxy 2.6 or later, with a 'tune.bufsize' of 2048 or more.");
+            return;
+        }
         // systemd removes the RuntimeDirectory of a HAProxy that has ended.
         boolean ended = everAnswered
                 && socket.file().filter(SocketFileDiagnostics::lacksDirectory).isPresent();
@@ -105,6 +113,7 @@ public final class SocketAdminAccessStatus {
             case MISSING -> socketIs + "missing";
             case CLOSED -> socketIs + "not accessible to Outrider's user";
             case BELOW_ADMIN -> socketIs + "below level admin";
+            case UNREADABLE -> socketIs + "not understood by Outrider";
             case TOO_LARGE -> "HAProxy is too large for Outrider to follow";
         };
     }

@@ -16,6 +16,7 @@ public record SocketMisconfiguration(Type type, String why, String remedy) {
         CLOSED,
         OF_MASTER,
         BELOW_ADMIN,
+        UNREADABLE,
         TOO_LARGE
     }
 

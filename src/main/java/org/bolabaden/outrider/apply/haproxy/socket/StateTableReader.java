@@ -26,6 +26,7 @@ public final class StateTableReader {
     private volatile @Nullable Refusal refusal;
     private volatile @Nullable StateTableSizes known;
     private volatile boolean outdated;
+    private volatile CliBuffer buffer = CliBuffer.USUAL;
 
     private record Refusal(WorkerInfo worker, SocketMisconfiguration fault) {
         boolean holdsFor(WorkerInfo now) {
@@ -66,7 +67,7 @@ public final class StateTableReader {
     }
 
     private Optional<List<List<String>>> all(StateTableSizes sizes) throws IOException {
-        boolean atOnce = sizes.fitsBuffer();
+        boolean atOnce = sizes.fitsBuffer(buffer);
         Optional<List<List<String>>> read;
         try {
             read = atOnce
@@ -88,6 +89,9 @@ public final class StateTableReader {
                 && sizes.bytes().keySet().containsAll(now.bytes().keySet());
         if (!atOnce && !complete) {
             return Optional.empty();
+        }
+        if (!now.worker().continues(sizes.worker())) {
+            measureBuffer(now.worker());
         }
         known = now;
         requireWithinLimit(now.worker(), responses.getLast(), true);
@@ -144,10 +148,19 @@ public final class StateTableReader {
         }
         WorkerInfo worker = worker(responses);
         requireWithinLimit(worker, responses.get(1), true);
+        measureBuffer(worker);
         StateTableSizes sizes = StateTableSizes.estimated(worker, responses.getLast(), responses.get(1));
         known = sizes;
         outdated = false;
         return sizes;
+    }
+
+    private void measureBuffer(WorkerInfo worker) throws IOException {
+        buffer = worker.isAtLeast(3, 1) ? CliBuffer.parse(socket.request(CliBuffer.REQUEST)) : CliBuffer.USUAL;
+    }
+
+    CliBuffer buffer() {
+        return buffer;
     }
 
     private void requireWithinLimit(WorkerInfo worker, List<String> stats, boolean whole) throws IOException {
@@ -163,7 +176,7 @@ public final class StateTableReader {
 
     private Optional<List<List<String>>> inPieces(
             StateTableSizes sizes, Collection<String> backends, List<String> further) throws IOException {
-        List<StateTableSizes.Line> lines = sizes.lines(backends);
+        List<StateTableSizes.Line> lines = sizes.lines(backends, buffer);
         List<String> states = new ArrayList<>();
         List<List<String>> result = new ArrayList<>();
         for (int at = 0; at < lines.size(); at++) {

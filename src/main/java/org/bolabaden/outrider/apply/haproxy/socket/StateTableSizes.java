@@ -10,8 +10,8 @@ import java.util.Map;
  * How long each backend's {@code show servers state} is, and how to ask for it so that HAProxy survives Outrider's
  * death. Pure.
  *
- * <p>HAProxy 3.2.26 corrupts its memory if a connection breaks while that command waits for room in the buffer of 16
- * kB. The command never waits in two cases: all of a line's responses up to its own fit the buffer, or its table fits a
+ * <p>HAProxy 3.2.26 corrupts its memory if a connection breaks while that command waits for room in the
+ * {@link CliBuffer}. The command never waits in two cases: all of a line's responses up to its own fit the buffer, or its table fits a
  * quarter of the buffer, which HAProxy frees before it begins any command. So a longer table begins a new line.
  *
  * <p>A table that exceeds the buffer follows {@code show info;wait 1ms}. In that pause HAProxy sends the first
@@ -24,7 +24,8 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
     static final String STATE = "show servers state";
     static final int HEADER_LINES = 2;
 
-    // Both leave room for rows that grow, and the first also for the response to "show info".
+    // These and the line are for the usual buffer. Both leave room for rows that grow, and the first also for the
+    // response to "show info".
     private static final int BUFFER = 11_000;
     private static final int QUARTER_BUFFER = 3_500;
     private static final int HEADER = 350;
@@ -92,27 +93,28 @@ record StateTableSizes(WorkerInfo worker, Map<String, Integer> bytes) {
     }
 
     /** Returns true if the table of all backends can be asked for at once. */
-    boolean fitsBuffer() {
-        return HEADER + bytes.values().stream().mapToLong(Integer::longValue).sum() <= BUFFER;
+    boolean fitsBuffer(CliBuffer buffer) {
+        return HEADER + bytes.values().stream().mapToLong(Integer::longValue).sum() <= buffer.scaled(BUFFER);
     }
 
     /** Returns the lines that ask for these backends; there is at least one. */
-    List<Line> lines(Collection<String> backends) {
+    List<Line> lines(Collection<String> backends, CliBuffer buffer) {
+        int room = buffer.scaled(BUFFER);
         List<Line> lines = new ArrayList<>();
         List<String> requests = new ArrayList<>(List.of(INFO));
         long responseBytes = 0;
         int length = 0;
         for (String backend : backends) {
             int table = HEADER + bytes.getOrDefault(backend, BUFFER);
-            boolean mayWait = table > QUARTER_BUFFER && responseBytes + table > BUFFER;
-            if (responseBytes > 0 && (mayWait || length > MAX_LINE)) {
+            boolean mayWait = table > buffer.scaled(QUARTER_BUFFER) && responseBytes + table > room;
+            if (responseBytes > 0 && (mayWait || length > buffer.scaled(MAX_LINE))) {
                 lines.add(new Line(requests, responseBytes > BUFFER));
                 requests = new ArrayList<>(List.of(INFO));
                 responseBytes = 0;
                 length = 0;
             }
             // Earlier versions have neither the command nor the bug.
-            if (table > BUFFER && worker.isAtLeast(3, 0)) {
+            if (table > room && worker.isAtLeast(3, 0)) {
                 requests.add("wait 1ms");
             }
             requests.add(STATE + " " + ServerRef.requireName(backend));

@@ -227,7 +227,7 @@ public final class HaproxyReconcileLoop implements Stage {
         try {
             pidTracker.throwTimeout();
             step(ticker.nanos(), shared);
-            if (!reconciler.renewHolds()) {
+            if (!reconciler.renewHolds() || !reconciler.glance()) {
                 fullPass();
             }
             if (sharesReadings()) {
@@ -265,10 +265,10 @@ public final class HaproxyReconcileLoop implements Stage {
         if (!up) {
             return stoppedFollowing ? HaproxyPollSchedule.FULL_PASS : HaproxyPollSchedule.RETRY;
         }
-        if (sharesReadings()) {
-            return schedule.nanosToOwnReading();
-        }
-        return isWatched() ? schedule.nanosToFullPass() : schedule.nanosToNext();
+        long toReading = sharesReadings()
+                ? schedule.nanosToOwnReading()
+                : isWatched() ? schedule.nanosToFullPass() : schedule.nanosToNext();
+        return reconciler.restsServers() ? Math.min(toReading, Rests.GLANCE) : toReading;
     }
 
     private boolean isWatched() {

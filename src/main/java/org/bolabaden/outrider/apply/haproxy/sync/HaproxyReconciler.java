@@ -378,6 +378,27 @@ final class HaproxyReconciler {
         return true;
     }
 
+    /**
+     * Begins and ends the {@link Rests} that are due.
+     *
+     * @return false if HAProxy has to be compared with the plan at once
+     */
+    boolean glance() throws IOException {
+        ActualState last = actual;
+        if (last == null || !restsServers()) {
+            return true;
+        }
+        Optional<List<ServerState>> rows = socket.stateTables().rows(last.worker(), records.withRests());
+        if (rows.isPresent()) {
+            socket.send(records.glanced(rows.get(), last, ticker.nanos()));
+        }
+        return rows.isPresent();
+    }
+
+    boolean restsServers() {
+        return !records.withRests().isEmpty();
+    }
+
     /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */
     boolean holdsServers() {
         return records.holdsAny();

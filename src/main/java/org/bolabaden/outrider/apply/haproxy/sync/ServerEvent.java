@@ -5,6 +5,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 
 /** Something that may change a {@link ServerRecord}. {@link ServerTransitions} has the table. */
 sealed interface ServerEvent {
@@ -62,6 +63,13 @@ sealed interface ServerEvent {
 
     /** A held server beside a primary was found serving. */
     record CameUp(long renewedAt, long nanos) implements ServerEvent {}
+
+    /**
+     * The backend of a server that is to rest was read.
+     *
+     * @param anotherServes whether an active server with more than such a share takes clients
+     */
+    record Glanced(ServerState now, ReducedWeight share, boolean anotherServes, long nanos) implements ServerEvent {}
 
     /** The holds are being renewed. */
     record Renewed(long nanos) implements ServerEvent {}

@@ -20,7 +20,7 @@ record ServerRecord(
         OwnCheck check,
         Traces traces) {
     static final ServerRecord NONE = new ServerRecord(
-            Standing.PLAIN,
+            new Standing.Plain(),
             OutriderServerOverride.NONE,
             Hold.NONE,
             Optional.empty(),

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
@@ -20,6 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
@@ -34,6 +37,7 @@ final class ServerRecords {
     private Map<ServerRef, ServerView.Planned> planned = Map.of();
     // The servers that have a hold, in the plan's order.
     private List<ServerRef> held = List.of();
+    private Map<ServerRef, ReducedWeight> rests = Map.of();
     private long renewedAt;
 
     ServerRecord of(ServerRef server) {
@@ -58,6 +62,14 @@ final class ServerRecords {
         Set<ServerRef> all = new LinkedHashSet<>(first);
         all.addAll(records.keySet());
         return all;
+    }
+
+    /** An event goes to a server without a record only if it can begin one, since HAProxy may have thousands. */
+    private List<ServerRef> plannedIf(Predicate<ServerView.Planned> test) {
+        return planned.values().stream()
+                .filter(test)
+                .map(one -> one.server().ref())
+                .toList();
     }
 
     private ServerView view(ServerRef server, ServerView.Reading reading) {
@@ -104,7 +116,7 @@ final class ServerRecords {
     boolean translated(DesiredState desired, ServerView.Reading reading) {
         Map<ServerRef, String> before = overruled();
         follow(desired);
-        tell(planned.keySet(), server -> new ServerEvent.Translated(view(server, reading)));
+        tell(plannedIf(one -> one.pool().handWritten()), server -> new ServerEvent.Translated(view(server, reading)));
         return !before.equals(overruled());
     }
 
@@ -123,7 +135,9 @@ final class ServerRecords {
         Set<ServerRef> replicas = desired.pools().stream()
                 .flatMap(pool -> ourReplicas(pool).stream())
                 .collect(Collectors.toSet());
-        tell(planned.keySet(), server -> new ServerEvent.Compared(view(server, reading), replicas.contains(server)));
+        tell(
+                plannedIf(one -> one.pool().handWritten()),
+                server -> new ServerEvent.Compared(view(server, reading), replicas.contains(server)));
         desired.pools()
                 .forEach(pool -> pool.unlisted()
                         .keySet()
@@ -145,7 +159,10 @@ final class ServerRecords {
     }
 
     void checked(ServerView.Reading reading, DisputeReporter reporter) {
-        for (ServerRef server : all(planned.keySet())) {
+        for (ServerRef server : all(plannedIf(one -> reading.actual()
+                .server(one.server().ref())
+                .filter(ServerState::checkedDown)
+                .isPresent()))) {
             boolean open = of(server).check().dispute().open();
             take(server, new ServerEvent.Checked(view(server, reading)));
             if (open != of(server).check().dispute().open()) {
@@ -170,9 +187,16 @@ final class ServerRecords {
         if (renewals().isEmpty()) {
             renewedAt = reading.nanos();
         }
-        Set<ServerRef> all = new HashSet<>(planned.keySet());
-        all.addAll(reading.actual().servers().keySet());
-        tell(all, server -> new ServerEvent.Settled(view(server, reading)));
+        List<ServerRef> further = Stream.concat(
+                        plannedIf(
+                                one -> one.pool().handWritten() || one.server().isHeld())
+                                .stream(),
+                        foreignWeights(reading.actual()).stream())
+                .toList();
+        tell(further, server -> new ServerEvent.Settled(view(server, reading)));
+        rests = new HashMap<>();
+        planned.forEach((server, one) ->
+                Optional.ofNullable(one.pool().rests().get(server)).ifPresent(share -> rests.put(server, share)));
         held = planned.keySet().stream()
                 .filter(server -> !of(server).hold().equals(Hold.NONE))
                 .toList();
@@ -222,6 +246,35 @@ final class ServerRecords {
                 .filter(server -> of(server).hold().renewed())
                 .<RuntimeApiCommand>map(RuntimeApiCommand.HealthDown::new)
                 .toList();
+    }
+
+    /** Returns the backends that have a server with {@link Rests}. */
+    Set<String> withRests() {
+        return rests.keySet().stream().map(ServerRef::backend).collect(Collectors.toSet());
+    }
+
+    /** Takes the rows of those backends, and returns the commands that begin and end the rests. */
+    List<RuntimeApiCommand> glanced(List<ServerState> rows, ActualState last, long nanos) {
+        Set<String> served = rows.stream()
+                .filter(now -> now.serving()
+                        && !now.stopping()
+                        && !now.resting()
+                        && !last.backup(now.ref())
+                        && !rests.containsKey(now.ref()))
+                .map(now -> now.ref().backend())
+                .collect(Collectors.toSet());
+        List<RuntimeApiCommand> commands = new ArrayList<>();
+        for (ServerState now : rows) {
+            ReducedWeight share = rests.get(now.ref());
+            if (share != null) {
+                take(
+                        now.ref(),
+                        new ServerEvent.Glanced(
+                                now, share, served.contains(now.ref().backend()), nanos));
+                Rests.command(of(now.ref()).standing(), now).ifPresent(commands::add);
+            }
+        }
+        return commands;
     }
 
     /** Returns the commands that end the holds which would outlast Outrider. */

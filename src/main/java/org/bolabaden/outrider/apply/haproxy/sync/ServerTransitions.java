@@ -27,6 +27,18 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * any        up                                                 Plain      sent
  * </pre>
  *
+ * <p>A server with next to no share under {@code leastconn} has its {@link Rests}, which each glance at it moves on:
+ *
+ * <pre>
+ * standing   the reading                                        next       command
+ * any        down, drained, in maintenance or asking to stop    Plain
+ * any        no other server takes clients                      Trying     health up
+ * Resting    its check has ended the rest, or 3 s have passed   Trying     health up
+ * Plain      its check passes                                   Resting    health stopping
+ * Trying     its share of the time is over, its check passes    Resting    health stopping
+ * Resting    the plan has a larger share for it                 Plain      health up
+ * </pre>
+ *
  * <p>The other parts change like this:
  *
  * <pre>
@@ -58,7 +70,7 @@ final class ServerTransitions {
                                                 .isPresent())));
             case ServerEvent.NewWorker worker ->
                 Traces.adopt(record, worker)
-                        .with(Standing.PLAIN)
+                        .with(new Standing.Plain())
                         .with(record.overrules().inNewWorker())
                         .with(check.inNewWorker());
             case ServerEvent.Upgraded upgraded -> upgraded(record, upgraded);
@@ -84,6 +96,7 @@ final class ServerTransitions {
             case ServerEvent.Tracks _ -> record.with(check.tracking());
             case ServerEvent.Settled(var view) -> settled(record.with(Hold.NONE), view);
             case ServerEvent.CameUp(long renewedAt, long nanos) -> record.with(check.foundUp(renewedAt, nanos));
+            case ServerEvent.Glanced glance -> record.with(Rests.next(record.standing(), glance));
             case ServerEvent.Renewed(long nanos) ->
                 record.with(check.renewed(record.hold().renewed(), nanos));
         };
@@ -112,10 +125,25 @@ final class ServerTransitions {
                 .filter(planned ->
                         planned.pool().handWritten() && !planned.pool().singlePrimary() && !view.isRendered())
                 .flatMap(planned -> view.state().map(now -> inUsersPool(record, view, planned.server(), now)))
-                .orElseGet(() -> record.with(Standing.PLAIN));
-        return next.standing() instanceof Standing.Plain
-                ? next.with(next.check().markedDown(OptionalLong.empty()))
-                : next;
+                .orElseGet(() -> record.with(new Standing.Plain()));
+        if (!(next.standing() instanceof Standing.Plain)) {
+            return next;
+        }
+        return next.with(next.check().markedDown(OptionalLong.empty()))
+                .with(keepsItsRests(record.standing(), view) ? record.standing() : new Standing.Plain());
+    }
+
+    /** A rest that the plan no longer asks for stays on record until it has been ended. */
+    private static boolean keepsItsRests(Standing standing, ServerView view) {
+        boolean planned = view.planned()
+                .filter(one -> one.pool().rests().containsKey(view.ref()))
+                .isPresent();
+        return switch (standing) {
+            case Standing.Resting _ ->
+                planned || view.state().filter(ServerState::resting).isPresent();
+            case Standing.Trying _ -> planned;
+            default -> false;
+        };
     }
 
     private static ServerRecord inUsersPool(
@@ -123,7 +151,7 @@ final class ServerTransitions {
         Overrules overrules =
                 record.overrules().following(server, now, view.reading().files().ofUser());
         if (server.ready() || record.override().admin() != Admin.READY) {
-            return record.with(overrules).with(Standing.PLAIN);
+            return record.with(overrules).with(new Standing.Plain());
         }
         Standing next = record.standing().whileUnwanted(now, record.check().mayHaveRisen(view, now), view.nanos());
         boolean readmitted = record.standing() instanceof Standing.Down

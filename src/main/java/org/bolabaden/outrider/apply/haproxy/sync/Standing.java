@@ -9,7 +9,6 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * changes between two readings of one worker.
  */
 sealed interface Standing {
-    Standing PLAIN = new Plain();
 
     /** The server is wanted, or is out by a state that we have set. */
     record Plain() implements Standing {}
@@ -31,6 +30,12 @@ sealed interface Standing {
     /** The operator has set it up. HAProxy's check decides for the rest of that outage. */
     record SetUp() implements Standing {}
 
+    /** The balancer passes the server over, because it has next to no share. */
+    record Resting(long nanos) implements Standing {}
+
+    /** The server gets clients between two rests, whose responses show whether it has recovered. */
+    record Trying(long until) implements Standing {}
+
     /** Returns true if the operator has brought the server back while the plan wants it out. */
     default boolean isBroughtBack() {
         return this instanceof SetReady || this instanceof SetUp;
@@ -43,14 +48,14 @@ sealed interface Standing {
      */
     default Standing whileUnwanted(ServerState now, boolean mayHaveRisen, long nanos) {
         if (now.admin() != Admin.READY || now.inMaintenance()) {
-            return now.checkEnabled() ? new KeptOut() : PLAIN;
+            return now.checkEnabled() ? new KeptOut() : new Plain();
         }
         return switch (this) {
             case KeptOut _ -> new SetReady(nanos);
             case SetReady ready when nanos - ready.nanos < SetReady.GRACE -> this;
-            case Down _ when now.operational() != 0 -> mayHaveRisen ? PLAIN : new SetUp();
+            case Down _ when now.operational() != 0 -> mayHaveRisen ? new Plain() : new SetUp();
             case SetUp _ when now.operational() != 0 -> this;
-            default -> now.operational() == 0 ? new Down() : PLAIN;
+            default -> now.operational() == 0 ? new Down() : new Plain();
         };
     }
 }

@@ -59,8 +59,9 @@ final class UndoOnExitCommands implements AutoCloseable {
     List<RuntimeApiCommand> leave(List<RuntimeApiCommand> commands, ActualState actual) throws IOException {
         long now = ticker.nanos();
         answeredAt = now;
-        List<RuntimeApiCommand> fitting =
-                commands.isEmpty() ? commands : RuntimeSocket.pack(commands).getFirst();
+        List<RuntimeApiCommand> fitting = commands.isEmpty()
+                ? commands
+                : RuntimeSocket.pack(commands, socket.maxLine()).getFirst();
         Armed last = armed;
         if (last != null
                 && (!Set.copyOf(last.commands()).equals(Set.copyOf(fitting))

@@ -37,8 +37,17 @@ public final class BalancingConfigReader {
         return new PoolBalancingConfig(
                 !weighs,
                 compared.map(read -> writtenWeights(service, read)).orElse(Map.of()),
-                !ejects ? Ejections.NONE : tries ? Ejections.ALL : Ejections.BY_FRONT_PAGE,
+                !ejects ? Ejections.NONE : tries ? trials(row, actions) : Ejections.BY_FRONT_PAGE,
                 compared.map(read -> down(service, read)).orElse(Set.of()));
+    }
+
+    private static Ejections trials(Optional<ProxyStats> row, Optional<AllowedActions> actions) {
+        if (row.filter(ActionPolicy::goesByIdleness).isEmpty()) {
+            return Ejections.ALL;
+        }
+        return actions.map(AllowedActions::allowsRests).orElse(true)
+                ? Ejections.ALSO_BY_RESTS
+                : Ejections.BY_FRONT_PAGE;
     }
 
     private static Set<BackendId> down(Service service, ReconcileSnapshot read) {

@@ -26,11 +26,14 @@ public final class DryRunObserver {
     private static final Duration SPELL_GAP = Duration.ofSeconds(10);
     // HAProxy's own health check confirms most removals within this time.
     private static final Duration CONFIRMATION = Duration.ofSeconds(30);
+    // A reload or a busy moment hides no outage.
+    private static final double MIN_UNREAD_SECONDS = 3;
     // While the history does not collect them, further observations are dropped.
     private static final int MAX_ENDED = 5_000;
 
     private final Map<String, DryRunObservationAccumulator> open = new HashMap<>();
     private final List<Observation> ended = new ArrayList<>();
+    private Optional<Observation> unread = Optional.empty();
 
     /**
      * Takes a reading and the one before it. Both are by {@code backend/server}, and empty if HAProxy did not respond.
@@ -64,6 +67,19 @@ public final class DryRunObserver {
                 end(Observation.foundByHaproxy(server, at));
             }
         });
+    }
+
+    /** Takes why the socket cannot be read now; empty if it can. */
+    synchronized void unreadable(Optional<String> why, Instant at) {
+        if (why.isEmpty()) {
+            longUnread().ifPresent(last -> end(last.as(Finding.UNREAD, Progress.ENDED)));
+        }
+        Instant began = unread.map(Observation::began).orElse(at);
+        unread = why.map(reason -> Observation.unread(began, at, reason));
+    }
+
+    private Optional<Observation> longUnread() {
+        return unread.filter(gap -> gap.seconds() >= MIN_UNREAD_SECONDS);
     }
 
     /** Extends or ends the server's observation, and returns true if HAProxy has confirmed a removal. */
@@ -118,7 +134,11 @@ public final class DryRunObserver {
 
     /** Returns the observations that have ended and are not stored yet, and then the ongoing ones. */
     public synchronized List<Observation> unstored() {
-        return Stream.concat(ended.stream(), open.values().stream().map(DryRunObservationAccumulator::observation))
+        return Stream.of(
+                        ended.stream(),
+                        open.values().stream().map(DryRunObservationAccumulator::observation),
+                        longUnread().stream())
+                .flatMap(some -> some)
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A time in which an observing Outrider would have kept clients from a server, and what HAProxy counted there
@@ -39,7 +41,7 @@ public record Observation(
         Optional<Long> latencyMs,
         Optional<Long> othersLatencyMs,
         String why,
-        Optional<WithheldAction> action,
+        @Schema(nullable = true) Optional<WithheldAction> action,
         Optional<LoweredWeight> weights,
         Optional<Long> othersRequests)
         implements SkipIfInvalidRecord {
@@ -50,7 +52,7 @@ public record Observation(
 
     /** Finds the action of an entry that an earlier release has stored without one. */
     public Observation {
-        if (action.isEmpty() && !why.equals(HAPROXY_WAS_FIRST) && !why.equals(BY_HAPROXY)) {
+        if (action.isEmpty() && kind != Finding.UNREAD && !why.equals(HAPROXY_WAS_FIRST) && !why.equals(BY_HAPROXY)) {
             action = Optional.of(
                     kind == Finding.SLOW
                             ? WithheldAction.WEIGHTS
@@ -77,6 +79,25 @@ public record Observation(
                 Optional.empty());
     }
 
+    /** Returns a time in which the socket could not be read, and that has lasted until now. */
+    static Observation unread(Instant began, Instant now, String why) {
+        return new Observation(
+                Finding.UNREAD,
+                Progress.ONGOING,
+                "",
+                began.truncatedTo(ChronoUnit.MILLIS),
+                Duration.between(began, now).toMillis() / 1e3,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                why,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /** What Outrider would have done, and whether HAProxy agreed. */
     @RegisterForReflection
     public enum Finding implements LowerCaseEnum {
@@ -85,7 +106,9 @@ public record Observation(
         /** Outrider would have taken the server out, and HAProxy has not. */
         UNCONFIRMED,
         /** Outrider would have lowered the server's weight. */
-        SLOW;
+        SLOW,
+        /** Outrider could not read HAProxy's socket, and saw no server. */
+        UNREAD;
 
         @JsonValue
         @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.SocketMisconfiguration;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.CombinedPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
@@ -96,7 +97,10 @@ public final class PassiveChecks implements Stage {
                 reconcileLoop.reading().bound(),
                 reader.threadGroups(),
                 Instant.now().minusNanos(took));
-        withheld.ifPresent(changes -> observer.read(changes, earlier, before, reader.threadGroups(), Instant.now()));
+        withheld.ifPresent(changes -> {
+            observer.read(changes, earlier, before, reader.threadGroups(), Instant.now());
+            observer.unreadable(whyUnread(), Instant.now());
+        });
         unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
         // One reading that meets a garbage collection would otherwise make the reconcile loop ask for the worker
         // itself.
@@ -106,6 +110,14 @@ public final class PassiveChecks implements Stage {
         pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? MIN_PAUSE : IDLE_PAUSE, MAX_PAUSE);
         reconcileLoop.pidTracker().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? TimerCoalescer.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
+    }
+
+    private Optional<String> whyUnread() {
+        return Optional.of(reconcileLoop
+                        .socketFault()
+                        .map(SocketMisconfiguration::why)
+                        .orElse("HAProxy does not answer on its runtime socket"))
+                .filter(_ -> reconcileLoop.reading().isSilent());
     }
 
     private Optional<WorkerInfo> poll(long now) throws IOException {

@@ -50,7 +50,9 @@ final class ServerCountersReader {
                 .limit(MAX_BACKENDS + 1L)
                 .map(backend -> "show stat " + backend.getValue().id() + " 4 -1")
                 .toArray(String[]::new);
-        if (before.isEmpty() || ofMoved.length > MAX_BACKENDS) {
+        if (before.isEmpty()
+                || ofMoved.length > MAX_BACKENDS
+                || String.join(";", ofMoved).length() > socket.maxLine()) {
             last = ServerCounters.parse(table(ServerCounters.REQUEST));
         } else if (ofMoved.length > 0) {
             Map<String, ServerCounters> all = new HashMap<>(last);

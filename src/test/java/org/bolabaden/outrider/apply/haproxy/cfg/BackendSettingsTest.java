@@ -100,10 +100,31 @@ class BackendSettingsTest {
         "use_backend spare if { nbsrv(web) lt 1 },",
         "acl dead nbsrv(web) eq 0,",
         "use_backend spare if { nbsrv(other) lt 2 },",
-        "http-response set-header X-Up %[nbsrv(web)],"
+        "http-response set-header X-Up %[nbsrv(web)],",
+        "log-format %[nbsrv(web)],",
+        "http-response set-header X-Up 1 if { nbsrv(web) lt 2 }, nbsrv",
+        "http-request set-var(txn.up) nbsrv(web), nbsrv",
+        "http-request set-header X-Up %[nbsrv(web)], nbsrv",
+        "'use_backend spare if { str(web),nbsrv lt 3 }', nbsrv",
+        "'use_backend spare if { str(other),nbsrv lt 3 }',",
+        "'use_backend spare if { req.hdr(host),nbsrv lt 3 }', nbsrv",
+        "'use_backend spare if { req.hdr(host),nbsrv eq 0 }',",
+        "'use_backend %[nbsrv(web),map(pools.map)]', nbsrv",
+        "acl few nbsrv(web) eq 0 1, nbsrv",
+        "acl few \"nbsrv(${POOL})\" lt 2, nbsrv",
+        "acl few nbsrv(elsewhere) lt 2, nbsrv",
+        "acl few \"${RULE[*]}\", $VARIABLE",
+        "acl full connslots(web) lt 1, connslots",
+        "acl full be_conn_free(web) le 200, be_conn_free",
+        "acl full avg_queue(web) gt 5, avg_queue",
+        "acl out srv_is_up(web/one) eq 0, srv_is_up",
+        "acl light srv_uweight(web/one) lt 5, srv_uweight",
+        "acl named path /nbsrv,",
+        "acl named var(txn.nbsrv) lt 2,"
     })
     void aRuleCountsServersUnlessItOnlyAsksForTheLast(String rule, String fetch) {
-        assertThat(web("defaults\nfrontend in\n " + rule + "\nbackend web\n").countedBy())
+        assertThat(web("defaults\nfrontend in\n " + rule + "\nbackend web\nbackend other\n")
+                        .countedBy())
                 .isEqualTo(Optional.ofNullable(fetch));
     }
 

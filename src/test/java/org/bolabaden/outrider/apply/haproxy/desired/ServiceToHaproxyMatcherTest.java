@@ -294,7 +294,8 @@ class ServiceToHaproxyMatcherTest {
                 listed.backendTls(),
                 listed.check(),
                 listed.protocol(),
-                Optional.of(new FollowedServer("be_app", "one", false, false, FollowedServer.Checking.REGULARLY)));
+                Optional.of(
+                        new FollowedServer("be_app", "one", false, false, false, FollowedServer.Checking.REGULARLY)));
 
         ServiceToHaproxyMapping mapping = ServiceToHaproxyMatcher.bind(
                 List.of(TestBackends.service(followed)),

@@ -28,7 +28,8 @@ class UserHaproxyConfigTest {
                 0,
                 Optional.empty(),
                 false,
-                false);
+                false,
+                ServerState.LastCheck.OTHER);
         return files.servesAlone(List.of(state));
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
@@ -178,7 +179,8 @@ class FollowedRegistryTest {
                                     Registry.EMPTY,
                                     NodeSettings.HealthChecks.DEFAULT.schedule(),
                                     haproxy.read(),
-                                    HaproxyCfgHealthCheck.byBackend(servers, false))
+                                    HaproxyCfgHealthCheck.byBackend(servers, false),
+                                    Set.of())
                             .registry()
                             .backends())
                     .hasSize(5_000);

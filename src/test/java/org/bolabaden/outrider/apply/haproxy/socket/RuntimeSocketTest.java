@@ -218,7 +218,7 @@ class RuntimeSocketTest {
             many.add(new SetState(new ServerRef("pool", "node" + i + ".example.org:80"), Admin.MAINT));
         }
 
-        List<List<RuntimeApiCommand>> lines = RuntimeSocket.pack(many);
+        List<List<RuntimeApiCommand>> lines = RuntimeSocket.pack(many, RuntimeSocket.MAX_LINE);
 
         assertThat(lines.stream().flatMap(List::stream)).containsExactlyElementsOf(many);
         assertThat(lines)

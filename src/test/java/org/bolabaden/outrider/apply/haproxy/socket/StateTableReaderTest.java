@@ -10,9 +10,11 @@ import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket.SocketExchange;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
@@ -48,6 +50,27 @@ class StateTableReaderTest {
                 assertThat(state.backends()).contains("empty");
             }
             assertThat(lines).noneMatch(line -> line.contains("show servers state;"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V2_6, 2048", "V3_2, 2048", "V3_2, 8192", "V3_4, 4096"})
+    void aSmallBufferHidesNoServerAndLosesNoCommand(HaproxyVersion version, int bytes) throws IOException {
+        try (HaproxyProcess haproxy = HaproxyProcess.of(version)
+                .section("global", List.of("tune.bufsize " + bytes))
+                .pools(600, 2)
+                .start()) {
+            RuntimeSocket socket = recording(haproxy);
+            List<RuntimeApiCommand> drains = ActualState.read(socket).servers().keySet().stream()
+                    .<RuntimeApiCommand>map(server -> new RuntimeApiCommand.SetState(server, Admin.DRAIN))
+                    .toList();
+
+            assertThat(socket.send(drains)).allMatch(RuntimeReply::accepted);
+
+            assertThat(ActualState.read(socket).servers().values())
+                    .hasSize(1_200)
+                    .allMatch(ServerState::draining);
+            assertThat(lines).allMatch(line -> version == HaproxyVersion.V2_6 || line.length() < bytes);
         }
     }
 

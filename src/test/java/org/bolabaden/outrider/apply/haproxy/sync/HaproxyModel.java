@@ -86,6 +86,8 @@ final class HaproxyModel {
                         s.checkBits() & ~CHECK_ENABLED);
             case RuntimeApiCommand.HealthDown set ->
                 copy(s, s.address().orElse(null), s.port(), 0, s.adminBits(), s.weight(), s.checkBits());
+            case RuntimeApiCommand.HealthStopping set ->
+                copy(s, s.address().orElse(null), s.port(), 3, s.adminBits(), s.weight(), s.checkBits());
             case RuntimeApiCommand.EnableAgent set -> s;
 
             case RuntimeApiCommand.HealthUp set ->

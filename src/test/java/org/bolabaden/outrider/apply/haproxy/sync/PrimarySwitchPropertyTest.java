@@ -49,7 +49,7 @@ class PrimarySwitchPropertyTest {
             @ForAll @IntRange(min = 0, max = 60) int others) {
         Plan plan = plan(found.size(), offered, nameLength, others);
         ActualState actual = actual(found, nameLength, others);
-        List<List<RuntimeApiCommand>> lines = RuntimeSocket.pack(commands(plan, actual));
+        List<List<RuntimeApiCommand>> lines = RuntimeSocket.pack(commands(plan, actual), RuntimeSocket.MAX_LINE);
 
         for (int pool = 0; pool < found.size(); pool++) {
             String backend = pool(pool, nameLength);

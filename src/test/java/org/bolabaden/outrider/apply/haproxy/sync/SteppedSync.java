@@ -93,6 +93,12 @@ final class SteppedSync implements AutoCloseable {
         }
     }
 
+    /** Moves the rests on after that time. */
+    void glance(Duration later) throws IOException {
+        skip(later);
+        assertThat(sync.glance()).isTrue();
+    }
+
     String actions() {
         return sync.snapshot()
                 .orElseThrow()

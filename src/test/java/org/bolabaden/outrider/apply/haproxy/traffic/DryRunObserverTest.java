@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.LoweredWeight;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
+import org.bolabaden.outrider.report.history.ObservationReport;
 import org.junit.jupiter.api.Test;
 
 class DryRunObserverTest {
@@ -49,6 +50,21 @@ class DryRunObserverTest {
                 "web,one,0,0,0,0,%s,%d,%d,%d,".formatted(status, attempts, failed, repeated)));
         observer.read(withheld, last, now, 1, Instant.ofEpochSecond(second));
         last = now;
+    }
+
+    @Test
+    void aTimeInWhichTheSocketCannotBeReadIsKeptUnlessItIsAMoment() {
+        List.of(0, 1).forEach(second -> observer.unreadable(Optional.of("reloading"), Instant.ofEpochSecond(second)));
+        observer.unreadable(Optional.empty(), Instant.ofEpochSecond(2));
+        List.of(10, 70).forEach(second -> observer.unreadable(Optional.of("missing"), Instant.ofEpochSecond(second)));
+        assertThat(observed()).singleElement().asString().startsWith("unread ongoing: 60.0 s");
+
+        observer.unreadable(Optional.empty(), Instant.ofEpochSecond(71));
+
+        assertThat(observed()).singleElement().asString().startsWith("unread ended: 60.0 s");
+        ObservationReport report = ObservationReport.of(true, Map.of(), observer.unstored(), 10);
+        assertThat(report.unread()).extracting(Observation::why).containsExactly("missing");
+        assertThat(report.backends()).contains(List.of());
     }
 
     private Stream<String> observed() {

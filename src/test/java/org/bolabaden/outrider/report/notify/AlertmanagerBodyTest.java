@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.report.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.json.JsonTrees;
+import org.bolabaden.outrider.support.observe.AlertType;
+import org.bolabaden.outrider.support.observe.Event;
+import org.junit.jupiter.api.Test;
+
+class AlertmanagerBodyTest {
+    @Test
+    void anAlertOnAFollowedServerHasTheLabelsOfHaproxysExporter() throws IOException {
+        Cause.About about = new Cause.About(
+                Optional.empty(), Optional.of("be-shop"), Optional.of("10.0.0.1:80"), Optional.of("be:shop/one"));
+        Cause cause = new Cause(
+                CauseKind.BACKEND, "one", Condition.TROUBLE, "down", "", "", "", Instant.EPOCH, about, List.of());
+        NotificationLine line = new NotificationLine(
+                NotificationLine.Kind.BAD,
+                Event.Level.WARN,
+                AlertType.FAULT.word(),
+                about.service(),
+                about.backend(),
+                "",
+                Instant.EPOCH,
+                Optional.empty(),
+                1,
+                Optional.of(new Alert(AlertType.FAULT, cause.key(), cause, false)));
+
+        String body = AlertmanagerBody.of(
+                new NotificationMessage("alder", Instant.EPOCH, List.of(line), 1, 0, Optional.empty(), false),
+                Duration.ZERO);
+
+        assertThat(JsonTrees.parse(body).at("/0/labels").toString())
+                .contains("\"proxy\":\"be:shop\"", "\"server\":\"one\"");
+    }
+}
