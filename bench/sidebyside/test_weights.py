@@ -5,7 +5,7 @@ import unittest
 from xml.etree import ElementTree
 
 from . import weightchart
-from .weightcases import CONTENDERS, MANAGED, ON_TOP, PAGE, SITUATIONS, WINDOW
+from .weightcases import CONTENDERS, MANAGED, PAGE, SITUATIONS, WINDOW
 from .weightfigures import Outcome, Reading, Record, goals
 from .weights import is_starved
 from .weightservers import Workers
@@ -47,7 +47,7 @@ class JudgeTest(unittest.TestCase):
 
     def test_only_the_window_counts_and_a_failure_has_no_time(self) -> None:
         outcomes = [Outcome(-1, 900), Outcome(0, 40), Outcome(1, None), Outcome(2, 60), Outcome(WINDOW, None)]
-        self.assertEqual(Record(outcomes, []).score(), {"failed": 1, "mean": 50, "p99": 60})
+        self.assertEqual(Record(outcomes, []).score(), {"failed": 1, "mean": 50, "p95": 60, "p99": 60})
 
     def test_goals_are_judged_by_the_median_of_the_seeds(self) -> None:
         table = judged("choked", [answered_in(10), answered_in(80), answered_in(900)], answered_in(100))
@@ -75,7 +75,7 @@ class JudgeTest(unittest.TestCase):
 class ChartTest(unittest.TestCase):
     def test_each_contender_has_a_bar_from_zero_with_its_figure(self) -> None:
         records = {panel.situation: {name: [answered_in(10)] for name in CONTENDERS} for panel in weightchart.PANELS}
-        shown = [name for pair in ON_TOP.items() for name in pair]
+        shown = [name for pair in weightchart.PAIRS.items() for name in pair]
         records["slow"] = {name: [answered_in(each)] for name, each in zip(shown, (60, 30, 120, 30, 60, 90), strict=True)}
 
         panel = ElementTree.fromstring(weightchart.svg(records)).findall("{*}g")[0]

@@ -12,22 +12,28 @@ WARM_UP = 2  # Seconds of clients before the fault.
 WINDOW = 38  # Seconds whose requests count. A fault begins at second 0.
 RECOVERY_GOAL = 30
 
-HAPROXY = "3.4"
+HAPROXY, OLD_HAPROXY = "3.4", "2.6"
 RANDOM, ALONE, TUNED, RETRYING = "random", "roundrobin", "tuned", "tuned-retry"
 TUNING = "weight 100 check observe layer7 error-limit 2 on-error mark-down slowstart 20s"
+OLD_TUNED = f"{TUNED}-{OLD_HAPROXY}"
 _SETTINGS = {
     RANDOM: ["balance random", "default-server check"],
     ALONE: ["balance roundrobin", "default-server check"],
     TUNED: ["balance leastconn", f"default-server {TUNING}"],
+    OLD_TUNED: ["balance leastconn", f"default-server {TUNING}"],
 }
 # Each baseline runs alone, and once more with `outrider run --haproxy`.
 ON_TOP = {baseline: f"{baseline}+outrider" for baseline in _SETTINGS}
 MANAGED, LISTED = ON_TOP[ALONE], f"{ALONE}+listed"
+TIMED = (MANAGED, ON_TOP[TUNED])  # Those whose recovery is timed.
 CONTENDERS = {
     **{name: lines for baseline, lines in _SETTINGS.items() for name in (baseline, ON_TOP[baseline])},
     RETRYING: ["balance leastconn", f"default-server {TUNING} maxconn 4", "retry-on all-retryable-errors"],
     LISTED: _SETTINGS[ALONE],
 }
+
+
+type Figure = Literal["failed", "mean", "p95", "p99"]
 
 
 @dataclass(frozen=True)
@@ -44,7 +50,7 @@ BUSY, QUIET = Traffic(), Traffic(rate=1, warm_up=90, window=180)
 class Goal:
     """The contender's figure is at most `factor` times the rival's."""
 
-    figure: Literal["failed", "mean", "p99"]
+    figure: Figure
     factor: float
     rival: str
     contender: str = MANAGED
@@ -85,13 +91,24 @@ class Situation:
         return second >= 0 and not (self.times_recovery and second >= WINDOW)
 
 
-_FASTER = (Goal("mean", 0.9, TUNED), Goal("p99", 0.7, TUNED))
-_AS_GOOD = (Goal("failed", 0, TUNED), Goal("mean", 1.15, TUNED))
-_HARMLESS = (Goal("failed", 1, ALONE), Goal("mean", 1.1, ALONE))
+def release(contender: str) -> str:
+    return OLD_HAPROXY if contender.startswith(OLD_TUNED) else HAPROXY
+
+
+def _on_top(figure: Figure, factor: float) -> tuple[Goal, ...]:
+    return tuple(Goal(figure, factor, tuned, ON_TOP[tuned]) for tuned in (TUNED, OLD_TUNED))
+
+
+_FASTER = (Goal("mean", 0.9, TUNED), Goal("p99", 0.7, TUNED), *_on_top("p99", 0.55))
+_NO_WORSE_ON_TOP = (*_on_top("failed", 1.05), *_on_top("mean", 1.05))
+_AS_GOOD = (Goal("failed", 0, TUNED), Goal("mean", 1.15, TUNED), *_NO_WORSE_ON_TOP)
+_HARMLESS = (Goal("failed", 1, ALONE), Goal("mean", 1.1, ALONE), *_NO_WORSE_ON_TOP)
 _ALL = [
     Situation("slow", "one takes five times as long", _FASTER, workers=8, slowdown=lambda _: 5, times_recovery=True),
     Situation("choked", "and cannot do its share", _FASTER, slowdown=lambda _: 5),
-    Situation("failing", "one fails a fifth of its pages", (Goal("failed", 0.5, TUNED),), failing=0.2, times_recovery=True),
+    # Among five servers, leastconn gives it too few requests to show at p95.
+    Situation("crawling", "one of three takes ten times as long", _on_top("p95", 0.5), servers=3, workers=8, slowdown=lambda _: 10),
+    Situation("failing", "one fails a fifth of its pages", (Goal("failed", 0.5, TUNED), *_on_top("failed", 0.3)), failing=0.2, times_recovery=True),
     # Ten times slower when it is back, and warm 20 s later.
     Situation("cold", "one is slow after a restart", _AS_GOOD, gone_for=8, slowdown=lambda second: 1 + 0.45 * max(0, 28 - second)),
     Situation("needed", "two are slow, and cannot be spared", _AS_GOOD, workers=2, affected=2, slowdown=lambda _: 3, slowdown_of_others=1.3),
@@ -100,14 +117,29 @@ _ALL = [
     Situation(
         "pauses",
         "each pauses in turn",
-        (Goal("mean", 1.1, ALONE), Goal("mean", 1.1, ALONE, LISTED)),
+        (Goal("mean", 1.1, ALONE), Goal("mean", 1.1, ALONE, LISTED), *_NO_WORSE_ON_TOP),
         workers=2,
         affected=SERVERS,
         slowdown=lambda second: 15 if second % 10 < 0.5 else 1.3,
         stagger=2,
     ),
-    Situation("broken", "one of three sends a wrong 200 at once", (Goal("failed", 1, ALONE),), servers=3, slowdown=lambda _: 0, hollow=True),
-    Situation("quiet", "one of two is slow, at a request a second", (Goal("mean", 0.7, ALONE),), QUIET, servers=2, workers=8, slowdown=lambda _: 5),
+    Situation(
+        "broken",
+        "one of three sends a wrong 200 at once",
+        (Goal("failed", 1, ALONE), *_NO_WORSE_ON_TOP),
+        servers=3,
+        slowdown=lambda _: 0,
+        hollow=True,
+    ),
+    Situation(
+        "quiet",
+        "one of two is slow, at a request a second",
+        (Goal("mean", 0.7, ALONE), *_NO_WORSE_ON_TOP),
+        QUIET,
+        servers=2,
+        workers=8,
+        slowdown=lambda _: 5,
+    ),
     Situation("well", "nothing is wrong", _HARMLESS, affected=0),
 ]
 SITUATIONS = {situation.name: situation for situation in _ALL}

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from .weightcases import HAPROXY, ON_TOP
+from .weightcases import HAPROXY, OLD_TUNED, ON_TOP
 from .weightfigures import Record, Records, median
 
 
@@ -18,6 +18,7 @@ PANELS = [
     Panel("needed", "mean", "Two are slow, and cannot be spared"),
     Panel("pauses", "mean", "Each pauses in turn"),
 ]
+PAIRS = {baseline: managed for baseline, managed in ON_TOP.items() if baseline != OLD_TUNED}
 UNITS = {"mean": "mean latency in ms", "failed": "failed requests"}
 BARS = {f"HAProxy {HAPROXY} alone": "#afb8c1", "with Outrider": "#0969da"}
 WIDTH, HEIGHT, MARGIN, TOP = 760, 440, 25, 75
@@ -45,7 +46,7 @@ def svg(records: Records) -> str:
 
 
 def _panel(panel: Panel, pools: dict[str, list[Record]]) -> list[str]:
-    rows = {baseline: [median(pools[name], panel.figure) for name in (baseline, managed)] for baseline, managed in ON_TOP.items()}
+    rows = {baseline: [median(pools[name], panel.figure) for name in (baseline, managed)] for baseline, managed in PAIRS.items()}
     highest = max(max(values) for values in rows.values()) or 1
     parts = [f'<text font-weight="bold">{panel.title}</text>', f'<text y="18" fill="{FAINT}">{UNITS[panel.figure]}</text>']
     for row, (baseline, values) in enumerate(rows.items()):

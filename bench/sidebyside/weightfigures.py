@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from . import figures
-from .weightcases import CONTENDERS, MANAGED, RECOVERY_GOAL, SERVERS, SITUATIONS, WINDOW, Goal, Situation
+from .weightcases import CONTENDERS, MANAGED, RECOVERY_GOAL, SERVERS, SITUATIONS, TIMED, WINDOW, Goal, Situation
 
 HELD = 5  # Seconds for which a recovered server has to keep its full share.
 RECOVERY_LIMIT = 45
@@ -69,7 +69,8 @@ Records = dict[str, dict[str, list[Record]]]  # By situation and contender, one 
 
 def _score(outcomes: list[Outcome]) -> dict[str, float]:
     times = [outcome.milliseconds for outcome in outcomes if outcome.milliseconds is not None]
-    return {"failed": len(outcomes) - len(times), "mean": statistics.fmean(times or [math.inf]), "p99": figures.percentile(times or [math.inf], 0.99)}
+    tail = {f"p{percent}": figures.percentile(times or [math.inf], percent / 100) for percent in (95, 99)}
+    return {"failed": len(outcomes) - len(times), "mean": statistics.fmean(times or [math.inf]), **tail}
 
 
 def median(records: list[Record], figure: str) -> float:
@@ -97,10 +98,10 @@ def goals(records: Records) -> str:
 def _judge(situation: Situation, pools: dict[str, list[Record]]) -> list[tuple[str, str, bool]]:
     managed = pools[MANAGED]
     judged = [_compare(goal, median(pools[goal.contender], goal.figure), median(pools[goal.rival], goal.figure)) for goal in situation.goals]
-    if situation.times_recovery:
-        seconds = figures.median([record.recovery() for record in managed])
+    for contender in TIMED if situation.times_recovery else ():
+        seconds = figures.median([record.recovery() for record in pools[contender]])
         measured = f"{seconds:.1f} s" if math.isfinite(seconds) else f"over {RECOVERY_LIMIT} s"
-        judged.append((f"the full share within {RECOVERY_GOAL} s of recovery", measured, seconds <= RECOVERY_GOAL))
+        judged.append((f"the full share{_whose(contender)} within {RECOVERY_GOAL} s of recovery", measured, seconds <= RECOVERY_GOAL))
     if not situation.affected:
         kept = sum(record.kept_weights() for record in managed)
         judged.append(("exactly the file's weights", f"{kept} of {len(managed)} runs", kept == len(managed)))
@@ -112,5 +113,8 @@ def _compare(goal: Goal, ours: float, theirs: float) -> tuple[str, str, bool]:
     if not goal.factor:
         return "no failed request", f"{ours:g}", met
     ratio = f"{ours / theirs:.2f}" if theirs else f"{ours:g} against 0"
-    whose = "" if goal.contender == MANAGED else f" of {goal.contender}"
-    return f"{goal.figure}{whose} at most {goal.factor:g} times that of {goal.rival}", ratio, met
+    return f"{goal.figure}{_whose(goal.contender)} at most {goal.factor:g} times that of {goal.rival}", ratio, met
+
+
+def _whose(contender: str) -> str:
+    return "" if contender == MANAGED else f" of {contender}"

@@ -10,14 +10,13 @@ from .eventloop import Loop
 from .haproxy import Runtime
 from .installed import CACHE
 from .processes import Missed, await_that, free_port, running
-from .weightcases import CONTENDERS, HAPROXY, LISTED, Situation
+from .weightcases import CONTENDERS, LISTED, Situation, release
 from .weightclients import Clients
 from .weightfigures import Reading, Record
 from .weightservers import HEALTH_PATH, Server
 
 # These addresses are routed to loopback but are on no interface, so Outrider takes the servers for other hosts.
 NETWORK = "10.96.0"
-PROGRAM = Path(CACHE, "haproxy", HAPROXY, "haproxy")
 HEAD = """global
   nbthread 1
   maxconn 4000
@@ -30,6 +29,10 @@ defaults
   timeout client 1m
   timeout server 1m
 """
+
+
+def program(haproxy: str) -> Path:
+    return Path(CACHE, "haproxy", haproxy, "haproxy")
 
 
 class Pool:
@@ -55,7 +58,9 @@ class Proxy:
         self.directory, self.pools = directory, pools
         self.file, self.runtime = directory / "haproxy.cfg", Runtime(f"{directory}/admin.sock")
         self.file.write_text(HEAD.format(socket=self.runtime.path) + "".join(pool.section() for pool in pools))
-        process = stack.enter_context(running([str(PROGRAM), "-db", "-f", str(self.file)], f"{logs}/haproxy-{directory.name}.log"))
+        process = stack.enter_context(
+            running([str(program(release(pools[0].contender))), "-db", "-f", str(self.file)], f"{logs}/haproxy-{directory.name}.log")
+        )
         await_that("HAProxy's socket answers", self.runtime.worker, 20, process)
 
     def read_weights(self, second: float) -> None:

@@ -14,12 +14,12 @@ from typing import NamedTuple
 
 from . import network
 from .eventloop import Loop
-from .weightcases import CONTENDERS, LISTED, MANAGED, ON_TOP, Situation, Traffic
+from .weightcases import CONTENDERS, LISTED, ON_TOP, TIMED, Situation, Traffic
 from .weightclients import arrivals
 from .weightfigures import HELD, RECOVERY_LIMIT, Record
 from .weightproxies import NETWORK, Pool, Proxy, Sidecar
 
-READINGS = 4  # A second, of the HAProxy whose recovery is timed. The others are read once a second.
+READINGS = 4  # A second, of the HAProxys whose recovery is timed. The others are read once a second.
 
 
 class Round(NamedTuple):
@@ -55,7 +55,7 @@ class _Load:
         self.pools = collections.deque(pool for proxy in proxies.values() for pool in proxy.pools)
         self._loop, self._proxies, self._traffic = loop, proxies, traffic
         self._last_second = traffic.window + RECOVERY_LIMIT + HELD
-        self._recovering = [pool for pool in proxies[MANAGED].pools if pool.situation.times_recovery]
+        self._recovering = [pool for name in TIMED for pool in proxies[name].pools if pool.situation.times_recovery]
         self._arrivals = arrivals(seed, traffic, self._last_second)
         self._zero = time.monotonic() + traffic.warm_up
         self.began = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=traffic.warm_up)
@@ -75,7 +75,7 @@ class _Load:
 
     def _read(self, second: float) -> None:
         for name, proxy in self._proxies.items():
-            if name == MANAGED or second % 1 == 0.5:
+            if name in TIMED or second % 1 == 0.5:
                 proxy.read_weights(second)
         for pool in self.pools:
             pool.clients.give_up_overdue()

@@ -12,8 +12,8 @@ from pathlib import Path
 
 from . import figures, network, outrider, weightchart, weightfigures, weightround
 from .processes import Missed
-from .weightcases import GIVES_UP, HAPROXY, MANAGED, PAGE, QUIET, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
-from .weightproxies import PROGRAM
+from .weightcases import GIVES_UP, HAPROXY, MANAGED, OLD_HAPROXY, OLD_TUNED, PAGE, QUIET, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
+from .weightproxies import program
 from .weightround import Round
 
 # A round is starved if its requests and answers are later than half a page at p99, or once as late as a check's timeout.
@@ -23,9 +23,10 @@ CHART = Path(outrider.ROOT, "docs", "images", "weights.svg")
 HOW = (
     f"Each contender has {SERVERS} servers with a queue each, and gets the same {RATE} requests a second for {WINDOW} s. A page takes "
     f"{1000 * PAGE:.0f} ms on average. A request fails without a 200 in {GIVES_UP} s, and the times are those of the good answers. "
-    f"All run on HAProxy {HAPROXY}, whose default is *random*. *tuned* has `leastconn` and `{TUNING}`. *tuned-retry* adds `maxconn 4` and "
+    f"All but *{OLD_TUNED}* run on HAProxy {HAPROXY}, whose default is *random*. "
+    f"*tuned* has `leastconn` and `{TUNING}`. *tuned-retry* adds `maxconn 4` and "
     "`retry-on all-retryable-errors`. *+outrider* is the same file with `outrider run --haproxy`, and *+listed* has the servers in "
-    f"services.yaml. *quiet* lasts {QUIET.window} s. The goals are for *{MANAGED}*."
+    f"services.yaml. *quiet* lasts {QUIET.window} s. A goal that names no contender is for *{MANAGED}*."
 )
 
 
@@ -51,8 +52,9 @@ def seeds(text: str) -> list[int]:
 def measure(scratch: str, choice: Choice, say: Callable[[str], None]) -> str:
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
-    if not PROGRAM.exists():
-        return f"Left out: it takes HAProxy {HAPROXY}, which `.ci/haproxy-versions` fetches.\n"
+    programs = [program(HAPROXY), program(OLD_HAPROXY)]
+    if not all(one.exists() for one in programs):
+        return f"Left out: it takes HAProxy {HAPROXY} and {OLD_HAPROXY}, which `.ci/haproxy-versions` fetches.\n"
     _, descriptors = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors, descriptors))  # Each waiting client takes two.
     kept = Path(outrider.ROOT, "target", "weights", time.strftime("%Y%m%d-%H%M%S"))
@@ -60,7 +62,7 @@ def measure(scratch: str, choice: Choice, say: Callable[[str], None]) -> str:
     rounds = _rounds(scratch, kept, choice, say)
     lateness = [late for one in rounds for late in one.lateness]
     records = _records(choice.situations, rounds)
-    release = subprocess.check_output([PROGRAM, "-v"], text=True).split()[2]
+    release = " and ".join(subprocess.check_output([one, "-v"], text=True).split()[2] for one in programs)
     note = (
         f"This part ran HAProxy {release}. Each figure is the median over these seeds: {', '.join(map(str, choice.seeds))}. {_how_late(lateness)}\n"
     )
