@@ -1,6 +1,5 @@
 // Keeps the filter and the open sheet in the URL, so that a link shows the same view.
 
-/** Returns the URL's query parameter of that name, or null. */
 export const asked = (name) => new URLSearchParams(location.search).get(name);
 
 /** Writes the values into the URL's query, and removes the empty ones. */

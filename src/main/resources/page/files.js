@@ -8,7 +8,6 @@ const CHANGES = 4;
 const place = document.querySelector("#files div");
 let shown = "";
 
-/** Renders the section if its data have changed. */
 export function render(page, events) {
   const changes = events.filter((event) => /^registry_/.test(event.event)).slice(-CHANGES).reverse();
   const key = JSON.stringify([page.registry, page.haproxy, page.outputs, page.version, changes]);

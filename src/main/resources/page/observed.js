@@ -23,7 +23,7 @@ export async function refresh() {
 }
 
 function gap({ began, seconds, why }) {
-  return el("p", { "data-kind": "warn" }, time(began), ` Outrider could not read HAProxy's socket for ${seconds.toFixed(0)} s, and saw nothing then: ${why}`);
+  return el("p", { "data-kind": "warn" }, time(began), ` HAProxy's socket could not be read for ${seconds.toFixed(0)} s: ${why}`);
 }
 
 function backend({ backend: name, actions, changes }) {

@@ -21,7 +21,7 @@ const PAST = { is: "was", are: "were", has: "had", does: "did", fails: "failed" 
 const inThePast = (text) => text.replace(/(?<= )(is|are|has|does|fails)(?= )/g, (word) => PAST[word]);
 
 /** An incident as an item of a list. */
-export function incident(one) {
+function incident(one) {
   const { sign, kind } = CONDITIONS[one.condition];
   const said = one.ended
     ? [el("span", { class: "quiet" }, `Ended after ${lasting(new Date(one.ended) - new Date(one.began))}: ${inThePast(labelled(one.text))}`)]
