@@ -7,6 +7,7 @@ import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.PlanEvidence;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * What Outrider would do to one server now, were it not in a dry run. Pure.
@@ -16,6 +17,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 public record WithheldChange(WithheldAction action, String why, Optional<LoweredWeight> weights) {
     /** The kinds of changes that a dry run withholds. */
     @RegisterForReflection
+    @Schema // The API's scanner takes an optional enum for a required one unless it knows the enum already.
     public enum WithheldAction implements LowerCaseEnum {
         MARK_DOWN,
         WEIGHTS,

@@ -12,7 +12,6 @@ import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
  * A time in which an observing Outrider would have kept clients from a server, and what HAProxy counted there
@@ -41,7 +40,7 @@ public record Observation(
         Optional<Long> latencyMs,
         Optional<Long> othersLatencyMs,
         String why,
-        @Schema(nullable = true) Optional<WithheldAction> action,
+        Optional<WithheldAction> action,
         Optional<LoweredWeight> weights,
         Optional<Long> othersRequests)
         implements SkipIfInvalidRecord {
