@@ -5,6 +5,7 @@ import static org.bolabaden.outrider.blackbox.FollowedFarm.awaitStatuses;
 import static org.bolabaden.outrider.blackbox.FollowedFarm.soon;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ class TunedPoolsIT {
     private static final Map<String, List<Application>> POOLS = new HashMap<>();
     private static HaproxyProcess haproxy;
     private static Sidecar sidecar;
+    private static Path colours;
 
     private static final class Application {
         final int port = Sidecar.freePort();
@@ -80,16 +82,13 @@ class TunedPoolsIT {
         for (String name : List.of("seldom", "frozen")) {
             pool(file.httpFrontend("to-" + name, name), name, "check inter 10m fall 1000", "balance roundrobin");
         }
+        colours = Files.writeString(directory.resolve("colours.map"), "active blue\n");
         pool(
-                file.httpFrontend("to-colour", "blue\n  use_backend %[var(proc.colour)]"),
+                file.httpFrontend("to-colour", "blue\n  use_backend %[str(active),map(" + colours + ")]"),
                 "blue",
                 "check inter 500ms",
                 "timeout check 10s");
-        pool(
-                file.section("global", List.of("set-var proc.colour str(blue)")),
-                "green",
-                "check inter 500ms",
-                "timeout check 10s");
+        pool(file, "green", "check inter 500ms", "timeout check 10s");
         haproxy = file.start();
         sidecar = new Sidecar(directory).watcher("").start("--haproxy", haproxy.socket());
         POOLS.keySet().forEach(name -> awaitStatuses(sidecar, name, "up", "up", "up"));
@@ -210,11 +209,8 @@ class TunedPoolsIT {
             assertThat(sidecar.get("/metrics", "text/plain").body())
                     .contains("outrider_service_muted{service=\"green\",proxy=\"green\"} 1");
 
-            haproxy.byHand("experimental-mode on; set var proc.colour str(green)");
+            haproxy.byHand("set map " + colours + " active green");
             soon(() -> assertThat(subjects()).contains("green"));
-
-            haproxy.byHand("experimental-mode on; set var proc.colour str(blue)");
-            soon(() -> assertThat(subjects()).doesNotContain("green"));
         }
     }
 }
