@@ -27,6 +27,7 @@ final class FollowedFarm implements AutoCloseable {
     final HaproxyProcess haproxy;
     final int webPort = Sidecar.freePort();
     final int sshPort = Sidecar.freePort();
+    private final int ordersPort = Sidecar.freePort();
     private final Path directory;
     private final List<Closeable> started = new ArrayList<>();
 
@@ -77,6 +78,9 @@ final class FollowedFarm implements AutoCloseable {
         backend slots
           mode http
           server-template app 5 apps.example.org:%4$d check inter 500ms resolvers names resolve-prefer ipv4 init-addr none
+        frontend postgres
+          bind 127.0.0.1:%9$d
+          default_backend orders
         backend orders
           option httpchk GET /primary
           timeout check 5s
@@ -103,7 +107,8 @@ final class FollowedFarm implements AutoCloseable {
                         databases.getFirst().port(),
                         patroni.getFirst().port(),
                         sshPort,
-                        ssh.getFirst().port());
+                        ssh.getFirst().port(),
+                        ordersPort);
     }
 
     void stopAtTheEnd(Closeable server) {
