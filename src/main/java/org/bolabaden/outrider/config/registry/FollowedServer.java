@@ -5,7 +5,7 @@ package org.bolabaden.outrider.config.registry;
  *
  * @param backend the name of HAProxy's backend
  * @param paused whether it is drained or in maintenance in HAProxy, so that its absence is planned
- * @param unused whether HAProxy sends no clients to its backend, so that nobody misses it
+ * @param unused whether HAProxy sends no clients to {@code backend}, so that a failure of this server raises no alert
  */
 public record FollowedServer(
         String backend, String name, boolean backup, boolean paused, boolean unused, Checking checking) {
