@@ -7,13 +7,19 @@ import io.netty.handler.codec.http.HttpStatusClass;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -26,24 +32,35 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.process.NativeImageDetector;
 import org.bolabaden.outrider.support.secret.SecretFile;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * The client of commands for this node's sidecar. It uses the sidecar's UNIX socket, which needs no token because only
  * the sidecar's user and group can open it. Without that socket, as with an earlier release, it uses {@code api.listen}
  * and sends the token of {@code api.token_file} with each change.
+ *
+ * <p>Commands go on without a sidecar only after a {@link NotRunningException}. One that is slow or still starting is
+ * waited for, because it knows what a command could only guess.
  */
 public final class SidecarClient {
-    private static final int TIMEOUT_MS = 2_000;
+    private static final Duration START_POLL = Duration.ofMillis(100);
     private static final int MAX_TOKEN = 4_096;
     private static final int MAX_REFUSAL = 4_096;
-    private static final int FOLLOW_FOREVER = 0;
-    // Changes get a long timeout, because the sidecar answers a reload only after it has verified the result.
-    private static final int CHANGE_TIMEOUT_MS = 60_000;
 
     private final NodeSettings settings;
+    private final Patience reads;
+    private final Consumer<String> notices;
+    private final AtomicBoolean hasNoticed = new AtomicBoolean();
 
+    /** Creates a client that says on standard error when it has to wait. */
     public SidecarClient(NodeSettings settings) {
+        this(settings, Patience.READ, notice -> System.err.println("outrider: " + notice));
+    }
+
+    private SidecarClient(NodeSettings settings, Patience reads, Consumer<String> notices) {
         this.settings = settings;
+        this.reads = reads;
+        this.notices = notices;
         // Set before Netty is first used. Otherwise a JVM warns on standard error that Netty uses sun.misc.Unsafe.
         // The native executable was built with Unsafe, and its DNS check fails if that changes.
         if (!NativeImageDetector.IS_NATIVE) {
@@ -51,7 +68,26 @@ public final class SidecarClient {
         }
     }
 
-    /** No sidecar answers at the configured address. */
+    /** Returns a client whose reads fail after this time, for a caller that has a deadline of its own. */
+    public SidecarClient within(Duration limit) {
+        return new SidecarClient(settings, reads.atMost(limit), notices);
+    }
+
+    /** Returns a client that tells this listener when it first has to wait. Any thread may call the listener. */
+    public SidecarClient noticing(Consumer<String> listener) {
+        return new SidecarClient(settings, reads, listener);
+    }
+
+    /** A sidecar is there, and has not answered the request. */
+    public static final class NoAnswerException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NoAnswerException(String message, IOException cause) {
+            super(message, cause);
+        }
+    }
+
+    /** No sidecar runs at the configured address. */
     public static final class NotRunningException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -85,14 +121,14 @@ public final class SidecarClient {
     }
 
     /** An HTTP request that the command line sends to the running sidecar. */
-    private record Request(HttpMethod method, String path, String accept, String content, int timeoutMillis) {
+    private record Request(HttpMethod method, String path, String accept, String content, Patience patience) {
         boolean changes() {
             return !method.equals(HttpMethod.GET);
         }
     }
 
     public JsonNode get(String path) throws IOException {
-        return send(new Request(HttpMethod.GET, path, "application/json", "", TIMEOUT_MS));
+        return send(new Request(HttpMethod.GET, path, "application/json", "", reads));
     }
 
     public <T> T get(String path, Class<T> as) throws IOException {
@@ -101,7 +137,8 @@ public final class SidecarClient {
 
     /** Gets a response for which the sidecar first asks another program. */
     public <T> T await(String path, Class<T> as) throws IOException {
-        return ApiJsonMapper.read(send(new Request(HttpMethod.GET, path, "application/json", "", 4 * TIMEOUT_MS)), as);
+        return ApiJsonMapper.read(
+                send(new Request(HttpMethod.GET, path, "application/json", "", Patience.RELAYED)), as);
     }
 
     public <T> List<T> list(String path, Class<T> of) throws IOException {
@@ -110,7 +147,7 @@ public final class SidecarClient {
 
     /** Returns the lines of a text that the filter accepts. */
     public List<String> lines(String path, Predicate<String> filter) throws IOException {
-        try (HttpExchange exchange = open(new Request(HttpMethod.GET, path, "text/plain", "", TIMEOUT_MS))) {
+        try (HttpExchange exchange = open(new Request(HttpMethod.GET, path, "text/plain", "", reads))) {
             return new String(exchange.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(filter)
@@ -120,11 +157,11 @@ public final class SidecarClient {
 
     /** Asks the sidecar to read its configuration files again. */
     public StatusJson.Reloaded reload(String path) throws IOException {
-        return ApiJsonMapper.read(change(HttpMethod.POST, path, ""), StatusJson.Reloaded.class);
+        return ApiJsonMapper.read(post(path), StatusJson.Reloaded.class);
     }
 
     public JsonNode post(String path) throws IOException {
-        return change(HttpMethod.POST, path, "");
+        return send(new Request(HttpMethod.POST, path, "application/json", "", Patience.JOB));
     }
 
     public JsonNode put(String path, JsonNode content) throws IOException {
@@ -136,7 +173,7 @@ public final class SidecarClient {
     }
 
     private JsonNode change(HttpMethod method, String path, String content) throws IOException {
-        return send(new Request(method, path, "application/json", content, CHANGE_TIMEOUT_MS));
+        return send(new Request(method, path, "application/json", content, Patience.CHANGE));
     }
 
     public static String encode(String segment) {
@@ -145,7 +182,8 @@ public final class SidecarClient {
 
     /** Passes the JSON of each server-sent event to the listener, until the sidecar ends the stream. */
     public void follow(String path, Consumer<JsonNode> listener) throws IOException {
-        try (HttpExchange exchange = open(new Request(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
+        try (HttpExchange exchange =
+                        open(new Request(HttpMethod.GET, path, "text/event-stream", "", Patience.ENDLESS));
                 BufferedReader in = new BufferedReader(new InputStreamReader(exchange, StandardCharsets.UTF_8))) {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 if (read.startsWith("data:")) {
@@ -158,11 +196,61 @@ public final class SidecarClient {
     private JsonNode send(Request request) throws IOException {
         try (HttpExchange exchange = open(request)) {
             return JsonTrees.parse(exchange);
+        } catch (SocketTimeoutException late) {
+            throw tooSlow(request, late);
         }
     }
 
     /** Sends the request and returns the response body, which the caller must close. */
     private HttpExchange open(Request request) throws IOException {
+        CompletableFuture<Boolean> late = request.patience().whenLate(() -> notice(request));
+        Deadline deadline = Deadline.after(request.patience().limit());
+        try {
+            while (true) {
+                try {
+                    return ask(request);
+                } catch (NotRunningException absent) {
+                    if (settings.commandSocket().isEmpty()
+                            || !StateDirectoryLock.isHeldByAnother(settings.stateDir())) {
+                        throw absent;
+                    }
+                    if (deadline.hasPassed()) {
+                        throw new NoAnswerException(
+                                "a sidecar uses " + settings.stateDir() + ", and does not listen at "
+                                        + settings.api().listen()
+                                        + ": wait until it has started, or correct api.listen in watcher.yaml",
+                                absent);
+                    }
+                    LockSupport.parkNanos(START_POLL.toNanos());
+                }
+            }
+        } finally {
+            late.cancel(false);
+        }
+    }
+
+    private void notice(Request request) {
+        if (!hasNoticed.getAndSet(true)) {
+            notices.accept("the sidecar is slow to answer; waiting up to "
+                    + request.patience().limit().toSeconds() + " s");
+        }
+    }
+
+    private NoAnswerException tooSlow(Request request, IOException cause) {
+        return unanswered(
+                request, "has not answered within " + request.patience().limit().toSeconds() + " s", cause);
+    }
+
+    private NoAnswerException unanswered(Request request, String what, IOException cause) {
+        return new NoAnswerException(
+                "the sidecar at " + settings.api().listen() + " " + what
+                        + (request.changes()
+                                ? ", and may have made the change or not: see 'outrider status'"
+                                : ": look at its log and at the load of its host, or restart it"),
+                cause);
+    }
+
+    private HttpExchange ask(Request request) throws IOException {
         Optional<BlockingConnection> unix = unixSocket(request);
         Map<String, String> headers =
                 new HashMap<>(Map.of("Host", settings.api().listen().toString(), "Accept", request.accept()));
@@ -187,8 +275,12 @@ public final class SidecarClient {
         try {
             return exchange.send(
                     request.method(), request.path(), headers, request.content().getBytes(StandardCharsets.UTF_8));
-        } catch (IOException silent) {
-            throw new NotRunningException(settings.api().listen(), silent);
+        } catch (InterruptedIOException late) {
+            throw tooSlow(request, late);
+        } catch (IOException ended) {
+            throw request.changes()
+                    ? unanswered(request, "has closed the connection without an answer", ended)
+                    : new NotRunningException(settings.api().listen(), ended);
         }
     }
 
@@ -208,7 +300,8 @@ public final class SidecarClient {
     private Optional<BlockingConnection> unixSocket(Request request) {
         return settings.commandSocket().flatMap(socket -> {
             try {
-                return Optional.of(UnixConnection.open(socket, request.timeoutMillis()));
+                return Optional.of(
+                        UnixConnection.open(socket, request.patience().millis()));
             } catch (IOException notThere) {
                 return Optional.empty();
             }
@@ -218,9 +311,12 @@ public final class SidecarClient {
     private BlockingConnection tcp(Request request, Map<String, String> headers) throws IOException {
         SidecarTcpConnection connection;
         try {
-            connection = SidecarTcpConnection.open(settings, TIMEOUT_MS, request.timeoutMillis());
+            connection = SidecarTcpConnection.open(
+                    settings, reads.millis(), request.patience().millis());
         } catch (SidecarTcpConnection.UnusableTlsException ours) {
             throw ours;
+        } catch (SocketTimeoutException late) {
+            throw unanswered(request, "takes no connection", late);
         } catch (IOException unreachable) {
             throw new NotRunningException(settings.api().listen(), unreachable);
         }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.everyday;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
@@ -19,6 +20,7 @@ import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
  */
 record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
     private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration MIN_READ = Duration.ofSeconds(2);
 
     /**
      * The result of waiting for a drain.
@@ -36,7 +38,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
     /** Waits at most for the timeout, even across a restart of the sidecar. The drain stays in force in any case. */
     Outcome until(Drain started, Duration timeout) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        Drain drain = started.closes().isPresent() ? find(started).orElse(started) : started;
+        Drain drain = started.closes().isPresent() ? find(sidecar, started).orElse(started) : started;
         String left = DrainText.left(drain);
         String shown = "";
         while (!DrainText.isEmpty(drain)) {
@@ -54,14 +56,17 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
             shown = left;
             Thread.sleep(POLL);
             try {
-                Optional<Drain> now = find(started);
+                Optional<Drain> now = find(
+                        sidecar.within(Collections.max(List.of(MIN_READ, timeout.minus(waited))))
+                                .noticing(_ -> {}),
+                        started);
                 if (now.isEmpty()) {
                     printResult(terminal.bad("the drain was cancelled or has expired"));
                     return new Outcome(drain, false);
                 }
                 drain = now.get();
                 left = DrainText.left(drain);
-            } catch (SidecarClient.NotRunningException silent) {
+            } catch (SidecarClient.NotRunningException | SidecarClient.NoAnswerException silent) {
                 left = "the sidecar does not answer";
             }
         }
@@ -70,7 +75,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
     }
 
     /** Returns the drain as it is now, or another one of its closed site that is not empty yet. */
-    private Optional<Drain> find(Drain started) throws IOException {
+    private static Optional<Drain> find(SidecarClient sidecar, Drain started) throws IOException {
         List<Drain> own = sidecar.list("/api/v1/drains", Drain.class).stream()
                 .filter(one -> one.kind().equals(started.kind()) && one.by().equals(started.by()))
                 .toList();

@@ -96,8 +96,11 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         try {
             return Optional.of(
                     sidecar.await("/api/v1/names/" + SidecarClient.encode(host) + "?ask=true", NameJson.class));
-        } catch (SidecarClient.RefusedException none) {
-            return Optional.empty();
+        } catch (SidecarClient.RefusedException refused) {
+            if (refused.isUnknown()) {
+                return Optional.empty();
+            }
+            throw refused;
         }
     }
 

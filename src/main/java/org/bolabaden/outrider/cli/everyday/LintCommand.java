@@ -3,6 +3,7 @@ package org.bolabaden.outrider.cli.everyday;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,8 @@ public final class LintCommand extends JsonOutputBaseCommand {
             paramLabel = "DIR|FILE",
             description = "Another configuration directory, or one file, such as watcher.yaml")
     private @Nullable Path given;
+
+    private boolean sidecarIsSilent;
 
     @Override
     public Integer call() throws Exception {
@@ -226,27 +229,23 @@ public final class LintCommand extends JsonOutputBaseCommand {
     /**
      * Asks the sidecar for discovery's warnings, because only it has the key to Traefik's API and the peers' routes.
      */
-    private static List<String> discoveryWarnings(NodeSettings settings) {
+    private List<String> discoveryWarnings(NodeSettings settings) {
         if (settings.discovery().isEmpty()) {
             return List.of();
         }
-        try {
-            JsonNode discovered = new SidecarClient(settings).get("/api/v1/discovered");
-            return Stream.concat(
-                            Stream.of(discovered.path("fault")),
-                            discovered.path("advice").valueStream())
-                    .filter(JsonNode::isTextual)
-                    .map(JsonNode::asText)
-                    .toList();
-        } catch (IOException notRunning) {
-            return List.of();
-        }
+        JsonNode discovered = askSidecar(settings, "/api/v1/discovered");
+        return Stream.concat(
+                        Stream.of(discovered.path("fault")),
+                        discovered.path("advice").valueStream())
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /**
      * Only the running sidecar knows whether the socket is missing or closed to it. Every caller sees the same level.
      */
-    private static List<String> socketWarnings(NodeSettings settings, Optional<ActualState> haproxy) {
+    private List<String> socketWarnings(NodeSettings settings, Optional<ActualState> haproxy) {
         Optional<String> socket = settings.haproxy().socket();
         if (socket.isEmpty() || settings.haproxy().observed()) {
             return List.of();
@@ -256,7 +255,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         return level.map(List::of).orElseGet(() -> socketCauses(settings, socket.get()));
     }
 
-    private static List<String> socketCauses(NodeSettings settings, String socket) {
+    private List<String> socketCauses(NodeSettings settings, String socket) {
         return sidecarCauses(settings, CauseKind.SOCKET)
                 .map(LintCommand::line)
                 // The file that is checked may name another socket than the sidecar has started with.
@@ -282,15 +281,23 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .toList();
     }
 
-    private static Stream<JsonNode> sidecarCauses(NodeSettings settings, CauseKind kind) {
+    private Stream<JsonNode> sidecarCauses(NodeSettings settings, CauseKind kind) {
+        return askSidecar(settings, "/api/v1/overview")
+                .path("causes")
+                .valueStream()
+                .filter(cause -> cause.path("kind").asText().equals(kind.word()));
+    }
+
+    /** Returns the sidecar's response, or a missing node. One that runs and does not answer is waited for only once. */
+    private JsonNode askSidecar(NodeSettings settings, String path) {
         try {
-            return new SidecarClient(settings)
-                    .get("/api/v1/overview")
-                    .path("causes")
-                    .valueStream()
-                    .filter(cause -> cause.path("kind").asText().equals(kind.word()));
+            return sidecarIsSilent ? MissingNode.getInstance() : new SidecarClient(settings).get(path);
+        } catch (SidecarClient.NoAnswerException silent) {
+            sidecarIsSilent = true;
+            terminal().remark("outrider: only the files are checked, because " + silent.getMessage());
+            return MissingNode.getInstance();
         } catch (IOException notRunning) {
-            return Stream.empty();
+            return MissingNode.getInstance();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.apply.haproxy.socket.FollowingLimit;
 import org.bolabaden.outrider.apply.haproxy.socket.OpenResponses;
+import org.bolabaden.outrider.cli.client.StateDirectoryLock;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.terminal.Terminal;

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.everyday;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,6 +31,8 @@ import picocli.CommandLine.Parameters;
         description = "Shows the health of all services as this node sees it, with each problem and its fix.")
 public final class StatusCommand extends JsonOutputBaseCommand {
     private static final long REFRESH_MS = 1_000;
+    // Docker repeats a health check by itself, and ends one that takes long.
+    private static final Duration MAX_LIVE = Duration.ofSeconds(2);
 
     @Parameters(
             arity = "0..1",
@@ -82,7 +85,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
     // Docker reserves exit code 2 of a health check, so every failure exits with 1 here.
     private int live(Terminal terminal, SidecarClient client) {
         try {
-            JsonNode health = client.get("/health/live");
+            JsonNode health = client.within(MAX_LIVE).get("/health/live");
             return tell(health, true, quiet -> {});
         } catch (IOException notLive) {
             terminal.remark(notLive.getMessage());

@@ -18,7 +18,7 @@ final class StatusWatch {
     private final Terminal terminal;
     private final SidecarClient client;
     private final Predicate<ServiceJson.Service> filter;
-    private @Nullable StatusWatchFrame last;
+    private volatile @Nullable StatusWatchFrame last;
 
     StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> filter) {
         this.filter = filter;
@@ -31,28 +31,36 @@ final class StatusWatch {
         try (AlternateScreen screen = new AlternateScreen(terminal)) {
             while (true) {
                 AlternateScreen.Size size = AlternateScreen.size();
-                screen.show(frame(size), size);
+                List<String> lines = frame(client.noticing(slow -> show(screen, lines(size, slow), size)), size);
+                show(screen, lines, size);
                 Thread.sleep(REFRESH_MS);
             }
         }
     }
 
-    private List<String> frame(AlternateScreen.Size size) {
+    private synchronized void show(AlternateScreen screen, List<String> lines, AlternateScreen.Size size) {
+        screen.show(lines, size);
+    }
+
+    private List<String> frame(SidecarClient sidecar, AlternateScreen.Size size) {
         String failure = "";
         try {
             last = new StatusWatchFrame(
-                    client.get("/api/v1/status", StatusJson.Status.class),
-                    client.list("/api/v1/services", ServiceJson.Service.class).stream()
+                    sidecar.get("/api/v1/status", StatusJson.Status.class),
+                    sidecar.list("/api/v1/services", ServiceJson.Service.class).stream()
                             .filter(filter)
                             .toList(),
                     Instant.now());
         } catch (IOException failed) {
             failure = String.valueOf(failed.getMessage());
         }
+        return lines(size, failure);
+    }
+
+    private List<String> lines(AlternateScreen.Size size, String failure) {
         StatusWatchFrame shown = last;
-        String why = failure;
         return shown == null
-                ? terminal.wrapped(into -> into.say(terminal.bad(why)), size.columns())
+                ? terminal.wrapped(into -> into.say(terminal.bad(failure)), size.columns())
                 : shown.lines(terminal, size, failure, Instant.now());
     }
 }

@@ -36,37 +36,38 @@ final class DnsChangePreviewCommand extends JsonOutputBaseCommand {
         DnsSettings dns = settings.dns()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
-        boolean drained = isDrained(directory, settings);
+        SidecarClient sidecar = new SidecarClient(settings);
+        boolean drained = isDrained(directory, settings, sidecar);
+        Optional<String> deadEdge = deadEdge(sidecar);
         DnsStatus status = ProgressSpinner.during(terminal(), "reading the zone", () -> {
             try (CliVertxInstance vertx = new CliVertxInstance()) {
                 return ZoneChangePreview.of(
-                        dns,
-                        settings.node().value(),
-                        drained,
-                        () -> deadEdge(settings),
-                        System.getenv(),
-                        vertx.vertx());
+                        dns, settings.node().value(), drained, () -> deadEdge, System.getenv(), vertx.vertx());
             }
         });
         return tell(DnsJson.dns(status), status.isRight(), terminal -> print(terminal, settings, status));
     }
 
-    /** Returns whether this node is drained according to the saved drains. Unreadable files count as not drained. */
-    private static boolean isDrained(ConfigurationDirectory directory, NodeSettings settings) {
+    /** Returns whether this node is drained now. Unreadable files count as not drained. */
+    private static boolean isDrained(ConfigurationDirectory directory, NodeSettings settings, SidecarClient sidecar)
+            throws SidecarClient.NoAnswerException {
         try {
-            Drains drains = CurrentDrainsLoader.kept(settings);
+            Drains drains = CurrentDrainsLoader.ask(sidecar, settings);
             Registry registry = drains.isEmpty() ? Registry.EMPTY : directory.registry(settings);
             return drains.ofNode(name -> registry.isSelf(name, settings.node()));
+        } catch (SidecarClient.NoAnswerException silent) {
+            throw silent;
         } catch (IOException | ConfigurationException unreadable) {
             return false;
         }
     }
 
     /** Returns why the running sidecar takes its proxies for dead. */
-    private static Optional<String> deadEdge(NodeSettings settings) {
+    private static Optional<String> deadEdge(SidecarClient sidecar) throws SidecarClient.NoAnswerException {
         try {
-            return Optional.ofNullable(
-                    new SidecarClient(settings).get("/api/v1/dns").path("edge").textValue());
+            return Optional.ofNullable(sidecar.get("/api/v1/dns").path("edge").textValue());
+        } catch (SidecarClient.NoAnswerException silent) {
+            throw silent;
         } catch (IOException notRunning) {
             return Optional.empty();
         }

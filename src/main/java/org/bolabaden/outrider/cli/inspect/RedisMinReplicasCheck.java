@@ -45,8 +45,13 @@ final class RedisMinReplicasCheck {
                     .filter(MinReplicas::set)
                     .map(MinReplicas::toWrite)
                     .orElse(0);
-        } catch (SidecarClient.NotRunningException | SidecarClient.RefusedException unknown) {
+        } catch (SidecarClient.NotRunningException notRunning) {
             return 0;
+        } catch (SidecarClient.RefusedException refused) {
+            if (refused.isUnknown()) {
+                return 0;
+            }
+            throw refused;
         }
     }
 }

@@ -21,8 +21,7 @@ public final class CurrentDrainsLoader {
         JsonNode response;
         try {
             response = sidecar.get("/api/v1/drains");
-        } catch (SidecarClient.NotRunningException | SidecarClient.RefusedException unknown) {
-            // A sidecar that refuses the request is of a release without drains.
+        } catch (SidecarClient.NotRunningException notRunning) {
             return kept(settings);
         }
         try {

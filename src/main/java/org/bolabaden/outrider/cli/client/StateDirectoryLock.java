@@ -1,10 +1,11 @@
-package org.bolabaden.outrider.cli.everyday;
+package org.bolabaden.outrider.cli.client;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.bolabaden.outrider.support.files.DurableDirectory;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a second sidecar from using a state directory. The kernel releases the lock however the process ends, so a
  * leftover lock file blocks nothing.
  */
-final class StateDirectoryLock implements AutoCloseable {
+public final class StateDirectoryLock implements AutoCloseable {
     private static final String FILE = "lock";
 
     private final @Nullable FileChannel channel;
@@ -29,7 +30,7 @@ final class StateDirectoryLock implements AutoCloseable {
      *
      * @throws IOException when another process holds the lock; the message names the directory and that process
      */
-    static StateDirectoryLock take(Path directory) throws IOException {
+    public static StateDirectoryLock take(Path directory) throws IOException {
         FileChannel channel;
         try {
             DurableDirectory.make(directory);
@@ -50,6 +51,25 @@ final class StateDirectoryLock implements AutoCloseable {
         }
         writePid(channel);
         return new StateDirectoryLock(channel);
+    }
+
+    /** Returns true if another process holds the lock. It asks the kernel's list, since trying the lock could fail a start. */
+    static boolean isHeldByAnother(Path directory) {
+        try {
+            Path file = directory.resolve(FILE);
+            long device = (Long) Files.getAttribute(file, "unix:dev");
+            // A line ends with "PID MAJOR:MINOR:INODE 0 EOF".
+            String locked = " %02x:%02x:%s 0 EOF"
+                    .formatted(
+                            (device >> 8) & 0xfff,
+                            (device & 0xff) | ((device >> 12) & 0xfff00),
+                            Files.getAttribute(file, "unix:ino"));
+            return Files.readAllLines(Path.of("/proc/locks")).stream()
+                    .anyMatch(line -> line.endsWith(locked)
+                            && !line.endsWith(" " + ProcessHandle.current().pid() + locked));
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     private static void writePid(FileChannel channel) {
