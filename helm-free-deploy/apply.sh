@@ -17,7 +17,7 @@ set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 for part in messages settings files merge secrets node containers fleet/{members,ssh,payload,upgrade} \
-    apply/{files,editions,merge,plan,load,sites,verdict,trial,rollback,take,first,fleet}; do
+    apply/{files,editions,merge,plan,load,sites,verdict,trial,rollback,take,first,missed,fleet}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
@@ -40,7 +40,7 @@ while [ $# -gt 0 ]; do
             shift
             ;;
         # The node on which the command was typed runs these on the others.
-        --export | --take | --store) ACTION=${1#--}_settings ;;
+        --export | --offer | --take | --store) ACTION=${1#--}_settings ;;
         --resume) ACTION=resume_trial ;;
         # `run_trial` runs this one, and passes its lock on.
         --conclude) ACTION=conclude_trial ;;

@@ -26,11 +26,14 @@ show_plan() { # NAME
     if grep -q '^keep ' "$node/plan"; then echo "    $1 keeps its own edits. To discard them: $(overwrite_command "$node" keep)"; fi
 }
 
+list_change() { # DIRECTORY
+    planned_files "$1" 'add|change|remove' | tee "$1/files" | checksums "$1/present" >"$1/checksums" && complete_history "$1"
+}
+
+pack_change() { tar -C "$1" --numeric-owner -c plan files checksums merged history; } # DIRECTORY
+
 send_change() { # NAME TARGET OPTION OF apply.sh...
-    local node=$WORK/nodes/$1
-    planned_files "$node" 'add|change|remove' | tee "$node/files" | checksums "$node/present" >"$node/checksums" &&
-        complete_history "$node" &&
-        tar -C "$node" --numeric-owner -c plan files checksums merged history | on "$2" "$BUNDLE/apply.sh" "${@:3}"
+    list_change "$WORK/nodes/$1" && pack_change "$WORK/nodes/$1" | on "$2" "$BUNDLE/apply.sh" "${@:3}"
 }
 
 # Sets TAKING to the members that ssh reaches and that have this node's version. Another version's files differ without an edit.
@@ -129,6 +132,7 @@ apply_to_fleet() {
     if [ "$REJECTED" = yes ]; then own_edits_failed; fi
     read_own_settings
     validate_own_settings
+    take_missed_edits
     plan_members
     if [ "$DRY" = yes ]; then
         for name in $(unloaded_files); do say "would load the edited $name on ${SETTINGS[NODE]} first"; done

@@ -157,16 +157,25 @@ plan_file() { # DIRECTORY FILE
     if ! is_same "$merged" "$ours"; then echo "keep $2"; fi
 }
 
+copy_versions() { # DIRECTORY
+    make_base "$1"
+    copy_missed_editions "$1"
+    cp -a "$WORK/here/next" "$1/next"
+    cp -a "$1/present" "$1/merged"
+}
+
+write_plan() { # DIRECTORY
+    local file
+    translate "$1"
+    { files_in "$1"/{base,next} && printf '%s\n' "${!OVERWRITTEN[@]}"; } | sed '/^$/d' | sort -u |
+        while IFS= read -r file; do plan_file "$1" "$file"; done >"$1/plan"
+}
+
 plan_node() { # NAME TARGET
-    local node=$WORK/nodes/$1 file
+    local node=$WORK/nodes/$1
     rm -rf "$node"
     mkdir -p "$node"
     files_in "$WORK/here/next" | on "$2" "$BUNDLE/apply.sh" --export | tar -C "$node" --numeric-owner -xp
-    make_base "$node"
-    copy_missed_editions "$node"
-    cp -a "$WORK/here/next" "$node/next"
-    cp -a "$node/present" "$node/merged"
-    translate "$node"
-    { files_in "$node"/{base,next} && printf '%s\n' "${!OVERWRITTEN[@]}"; } | sed '/^$/d' | sort -u |
-        while IFS= read -r file; do plan_file "$node" "$file"; done >"$node/plan"
+    copy_versions "$node"
+    write_plan "$node"
 }

@@ -78,6 +78,27 @@ class AppliedEditsIT {
     }
 
     @Test
+    @Tag("long")
+    void aRunFromANodeThatAnInterruptedRunHasNotReachedFinishesItAndSharesNoLaterEdit() throws IOException {
+        fleet.node(1).sh("sed -i -E 's/graceTimeOut: [0-9]+s/graceTimeOut: 77s/' /etc/bolabaden/" + STATIC);
+        String added = middleware(1, "added");
+        assertThat(fleet.applyUntil(1, List.of(), Cut.INT, 2, "restarted")).isEmpty();
+        fleet.awaitQuiet();
+        String later = middleware(1, "later");
+        assertThat(said(0, fleet.apply(3, "--dry-run"))).contains("would first take the edits", added);
+        assertThat(fleet.read(3, added)).isEmpty();
+
+        assertThat(said(0, fleet.apply(3))).contains("taking the edits that an earlier run has brought to node1");
+
+        assertThat(AppliedFleet.NODES).allSatisfy(node -> {
+            assertThat(fleet.read(node, STATIC).orElseThrow()).contains("graceTimeOut: 77s");
+            assertThat(fleet.read(node, added)).isPresent();
+            assertThat(fleet.runsItsSettings(node)).isTrue();
+        });
+        assertThat(fleet.read(3, later)).isEmpty();
+    }
+
+    @Test
     void aBadEditIsRolledBackAlthoughCtrlCHasEndedTheCommand() {
         Optional<String> before = fleet.read(1, STATIC);
         fleet.hideRouters(1);

@@ -57,12 +57,14 @@ final class AppliedFleet implements AutoCloseable {
     private final InstallerHosts hosts;
     private final CommandsOfHosts commands;
     private final List<Host> nodes;
+    private final boolean todays;
     private final Object cutting = new Object();
     private volatile Runnable cut = () -> {};
     private volatile boolean wasCut;
 
     /** @param release the commit whose scripts the nodes get; empty for today's */
     AppliedFleet(Path directory, Optional<String> release) throws IOException {
+        todays = release.isEmpty();
         hosts = new InstallerHosts(directory);
         Path socket = directory.resolve("commands");
         commands = new CommandsOfHosts(socket, () -> cut.run());
@@ -79,6 +81,10 @@ final class AppliedFleet implements AutoCloseable {
             close();
             throw failed;
         }
+    }
+
+    boolean hasTodaysScripts() {
+        return todays;
     }
 
     Host node(int number) {

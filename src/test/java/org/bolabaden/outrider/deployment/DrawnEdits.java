@@ -90,16 +90,25 @@ final class DrawnEdits {
     }
 
     void sent(int from, List<Integer> to) {
+        if (fleet.hasTodaysScripts()) {
+            to.forEach(other -> change(state -> state.caughtUp(from, other)));
+        }
         change(state -> state.sent(from, to));
     }
 
-    /** Each of those nodes has taken all of the sender's edits, or none. */
+    /** The sender has caught up with some of those nodes, and each has taken all of the sender's edits, or none. */
     void mayHaveSent(int from, List<Integer> to) {
-        for (int node : to) {
-            states = states.stream()
-                    .flatMap(state -> Stream.of(state, state.sent(from, List.of(node))))
-                    .collect(Collectors.toSet());
+        if (fleet.hasTodaysScripts()) {
+            to.forEach(other -> mayChange(state -> state.caughtUp(from, other)));
         }
+        mayChange(state -> state.sent(from, List.of()));
+        to.forEach(node -> mayChange(state -> state.sent(from, List.of(node))));
+    }
+
+    private void mayChange(UnaryOperator<KnownEdits> change) {
+        states = states.stream()
+                .flatMap(state -> Stream.of(state, change.apply(state)))
+                .collect(Collectors.toSet());
     }
 
     /** Returns how the nodes' files differ from a right state; empty if they are in one. */
