@@ -41,6 +41,8 @@ sealed interface FileOverwriteDecision {
     enum Origin {
         /** The output file does not exist. */
         NOBODY,
+        /** The file has lost its content, as by a power cut. */
+        CRASH,
         /** Outrider wrote the file. */
         US,
         /** The file was there before Outrider first wrote it. */
@@ -70,6 +72,9 @@ sealed interface FileOverwriteDecision {
         }
         if (state.wrote(content)) {
             return new Due(text, state, disk, Origin.US);
+        }
+        if (state.known() && content.isWiped()) {
+            return new Due(text, state, disk, Origin.CRASH);
         }
         if (force) {
             return new Due(text, state, disk, state.known() ? Origin.EDITOR : Origin.PREDECESSOR);

@@ -342,7 +342,8 @@ public final class OutputUpdater implements AutoCloseable {
                     .ifPresent(from -> reporter.once(
                             output,
                             Event.warn("output_restored")
-                                    .reason(output + ": was missing; restored the last good content from " + from)));
+                                    .reason(output + ": was missing or empty; restored the last good content from "
+                                            + from)));
         } catch (IOException fault) {
             reporter.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
         }

@@ -60,9 +60,17 @@ record OutputWriter(
     private OutputState kept(FileOverwriteDecision.Due due) {
         Path output = due.text().output();
         Optional<FileContent> foreign = switch (due.origin()) {
-            case NOBODY, US -> Optional.empty();
+            case NOBODY, CRASH, US -> Optional.empty();
             case PREDECESSOR, EDITOR -> due.disk();
         };
+        if (due.origin() == FileOverwriteDecision.Origin.CRASH) {
+            reporter.once(
+                    output,
+                    Event.warn("output_restored")
+                            .reason(output + ": was empty, as after a power cut, and is written again"));
+            // The proxy may have started with the empty file.
+            return due.state().live(Optional.empty());
+        }
         if (foreign.isEmpty()) {
             return due.state();
         }
@@ -129,21 +137,30 @@ record OutputWriter(
     }
 
     /**
-     * Puts Outrider's last good content back if the output file is missing, and returns the copy's path; empty if the
-     * file exists or nothing is kept.
+     * Puts Outrider's last good content back if the output file is missing or has lost its content, and returns the
+     * copy's path; empty if the file is intact or nothing is kept.
      */
     Optional<Path> restore(Template template) throws IOException {
         Path output = template.output();
-        if (Files.exists(output)) {
+        OutputState state = store.state(output);
+        if (Files.exists(output) && !isWiped(output, state)) {
             return Optional.empty();
         }
-        OutputState state = store.state(output);
         Optional<OutputStateStore.Kept> good = store.newest(output, state, OutputHistoryEntry::ours);
         if (good.isPresent()) {
             replace(template, good.get().content());
             store.save(output, state.putBack(good.get().entry(), clock.instant()));
         }
         return good.flatMap(kept -> store.copy(output, state, kept.content()));
+    }
+
+    private static boolean isWiped(Path output, OutputState state) {
+        try {
+            FileContent content = FileContent.of(output);
+            return content.isWiped() && !state.wrote(content);
+        } catch (IOException reportedByTheRound) {
+            return false;
+        }
     }
 
     private void replace(Template template, FileContent content) throws IOException {

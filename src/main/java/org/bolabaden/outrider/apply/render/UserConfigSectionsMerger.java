@@ -21,7 +21,7 @@ record UserConfigSectionsMerger(OutputStateStore store, OutputValidator validato
                 new PreviousOutput(
                         template.kind(),
                         template.output(),
-                        disk.map(FileContent::text),
+                        disk.filter(content -> !content.isWiped()).map(FileContent::text),
                         () -> store.texts(template.output()),
                         force));
     }
@@ -31,7 +31,7 @@ record UserConfigSectionsMerger(OutputStateStore store, OutputValidator validato
      * still counts as written by Outrider.
      */
     OutputState withUsersEdit(Template template, OutputState state, Optional<FileContent> disk) {
-        if (disk.isEmpty() || !state.known() || state.wrote(disk.get())) {
+        if (disk.isEmpty() || disk.get().isWiped() || !state.known() || state.wrote(disk.get())) {
             return state;
         }
         return store.newest(template.output(), state, OutputHistoryEntry::ours)

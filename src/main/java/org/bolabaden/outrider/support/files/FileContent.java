@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of a file, and their fingerprint. */
@@ -81,6 +82,11 @@ public final class FileContent {
         return Arrays.equals(
                 one.map(content -> content.bytes).orElse(null),
                 other.map(content -> content.bytes).orElse(null));
+    }
+
+    /** Returns true if the file is empty or has only zero bytes, as a power cut can leave it. */
+    public boolean isWiped() {
+        return IntStream.range(0, bytes.length).allMatch(index -> bytes[index] == 0);
     }
 
     public byte[] bytes() {

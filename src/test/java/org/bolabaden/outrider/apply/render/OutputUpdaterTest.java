@@ -25,6 +25,8 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputUpdaterTest {
     @TempDir
@@ -150,6 +152,36 @@ class OutputUpdaterTest {
 
         assertThat(template.output()).hasContent("backend redis\n weight 70");
         assertThat(node.told()).containsExactly("output_rejected", "output_restored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4_096})
+    void aFileThatAPowerCutHasEmptiedIsWrittenAgain(int zeros) throws IOException {
+        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        node.apply();
+        String rendered = Files.readString(template.output());
+        Files.write(template.output(), new byte[zeros]);
+        node.restart();
+        node.told();
+
+        assertThat(node.apply().state()).isEqualTo(State.LIVE);
+
+        assertThat(template.output()).hasContent(rendered);
+        assertThat(node.told()).contains("output_restored").doesNotContain("output_edited");
+    }
+
+    @Test
+    void theLastGoodContentComesBackWhenTheFileIsEmptiedAndItsTemplateIsBroken() throws IOException {
+        Template template = node.template("a.cfg", OutputsFixture.SOURCE);
+        node.apply();
+        String rendered = Files.readString(template.output());
+        Files.writeString(Path.of(template.input()), "{tcp.nothing}");
+        Files.writeString(template.output(), "");
+        node.restart();
+
+        assertThat(node.apply().state()).isEqualTo(State.REJECTED);
+
+        assertThat(template.output()).hasContent(rendered);
     }
 
     @Test
