@@ -42,7 +42,7 @@ drain() { # TARGET
     DRAINED=$1
     { remarks=$(run "outrider ${words[*]}" outrider_here "${words[@]}" 2>&1 >&3) || exit=$?; } 3>&1
     if [ -n "$remarks" ]; then echo "${remarks%; with *force it is drained anyway}" >&2; fi
-    if [ $exit -eq 1 ]; then say "sessions are left after a minute; they end now"; fi
+    if [ $exit -eq 1 ]; then say "the drain is not complete, see above; sessions that are left end now"; fi
     if [ $exit -gt 1 ]; then DRAINED=''; fi
     [ -n "$DRAINED" ]
 }

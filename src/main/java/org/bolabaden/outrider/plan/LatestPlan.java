@@ -10,7 +10,10 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
 public final class LatestPlan {
+    private static final Duration MAX_PLANNING = Duration.ofSeconds(2);
+
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong expected = new AtomicLong();
     private final ObservableValue<Optional<PlanToApply>> latest =
             new ObservableValue<>(Optional.empty(), (_, _) -> true);
 
@@ -22,6 +25,25 @@ public final class LatestPlan {
     /** The number of the plan that was begun last. */
     public long begun() {
         return numbers.get();
+    }
+
+    /** Notes that the plans begun so far lack an operator's change. The caller asks for a new one. */
+    public void expectNext() {
+        expected.accumulateAndGet(begun() + 1, Math::max);
+    }
+
+    /** Returns true if the latest plan has all changes of {@link #expectNext}. */
+    public boolean isAsExpected() {
+        return plan().sequence() >= expected.get();
+    }
+
+    /** Waits for a plan with all changes of {@link #expectNext}, for at most two seconds. */
+    public void awaitExpected() {
+        try {
+            var _ = isAsExpected() || await(_ -> isAsExpected(), MAX_PLANNING);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns the latest plan update, or empty if there was none yet. */

@@ -209,7 +209,7 @@ class DnsIT {
         drain(1, "drain");
         onItsWay.awaitCall();
         one.kill();
-        Files.delete(one.directory().resolve("state/drains.json"));
+        Files.writeString(one.directory().resolve("state/drains.json"), "{\"drains\": []}");
         one.start();
         awaitState(one, "published");
         onItsWay.release();

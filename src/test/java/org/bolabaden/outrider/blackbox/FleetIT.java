@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -128,6 +130,32 @@ class FleetIT {
                         "drain_ended", event -> event.path("reason").asText().contains("another node"));
         awaitDrained(1, false);
         assertThat(sidecar(1).get("/api/v1/drains").json()).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void aDrainNamesItsNodesAndComesBackToANodeThatHasLostItsState() throws IOException {
+        sidecar(3).close();
+        awaitPeers(1, 1);
+        assertThat(nodes.run(1, "drain", "node2", "--reason", "disk", "--for", "1h"))
+                .contains(
+                        "in force on node1, node2; not confirmed, because Outrider does not answer there: node3; saved");
+        JsonNode before = sidecar(1).get("/api/v1/drains").json().get(0);
+        sidecar(1).kill();
+        Files.writeString(directory.resolve("node1/state/drains.json"), "{\"drai");
+        Files.delete(directory.resolve("node1/state/peers.json"));
+
+        sidecar(1).start();
+
+        sidecar(1)
+                .awaitEvent(
+                        "drain_started", event -> event.path("reason").asText().contains("taken it back"));
+        JsonNode after = sidecar(1).get("/api/v1/drains").json().get(0);
+        assertThat(List.of("target", "reason", "since", "until", "by"))
+                .allSatisfy(field -> assertThat(after.path(field)).isEqualTo(before.path(field)));
+        assertThat(isDrained(2, 2)).isTrue();
+        assertThat(nodes.run(1, "undrain", "node2")).contains("in force on node1, node2;");
+        assertThat(sidecar(2).get("/api/v1/drains").json()).isEmpty();
     }
 
     @Test

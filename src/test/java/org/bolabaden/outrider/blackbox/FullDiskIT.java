@@ -171,6 +171,29 @@ class FullDiskIT {
 
     @ParameterizedTest
     @EnumSource
+    void aCommandWhoseChangeIsNotSavedSaysSoAndFails(Refusal refusal) {
+        String target = "site/" + two.endpoint();
+        sidecar.start();
+        edge.start();
+        awaitAnswerers("one", "two");
+        Artefact.Ended saved = Artefact.runIn(directory, "drain", target, "--force");
+        assertThat(saved.out()).contains("in force on elsewhere; saved for a restart");
+        assertThat(saved.exit()).isZero();
+        refusal.begins.accept(disk);
+
+        for (Artefact.Ended unsaved : List.of(
+                Artefact.runIn(directory, "undrain", target), Artefact.runIn(directory, "drain", target, "--force"))) {
+            assertThat(unsaved.out()).contains("in force on elsewhere; not saved");
+            assertThat(unsaved.err())
+                    .contains("a restart of Outrider on elsewhere may undo it")
+                    .doesNotContain("Exception");
+            assertThat(unsaved.exit()).isEqualTo(1);
+        }
+        refusal.ends.accept(disk);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aStartOnSuchADiskDrivesHaproxyAndSaysWhatItCannotKeep(Refusal refusal) throws Exception {
         sidecar.start();
         edge.start();

@@ -95,7 +95,7 @@ public final class NodesInNamespaces implements AutoCloseable {
     }
 
     /** Runs a command on that node; it has to succeed. */
-    public void run(int number, String... arguments) {
+    public String run(int number, String... arguments) {
         List<String> command = new ArrayList<>(Artefact.command(arguments));
         command.addAll(List.of("--config", sidecar(number).directory().toString()));
         try {
@@ -104,6 +104,7 @@ public final class NodesInNamespaces implements AutoCloseable {
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(process.waitFor()).as(output).isZero();
+            return output;
         } catch (IOException failed) {
             throw new AssertionError(failed);
         } catch (InterruptedException stopped) {

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.cli.change;
 
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.ChangeReport;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.report.api.json.PrimaryJson;
@@ -24,8 +25,10 @@ public final class ClearSavedRedisPrimaryCommand extends JsonOutputBaseCommand {
                 sidecar.get("/api/v1/services/" + SidecarClient.encode(service), ServiceJson.Service.class);
         boolean offered =
                 current.primary().flatMap(PrimaryJson.Primary::backend).isPresent();
-        return tell(current, offered, terminal -> {
+        ChangeReport report = ChangeReport.await(sidecar, "primaries");
+        return tell(report.addedTo(current), offered && report.holds(), terminal -> {
             terminal.say("this node has forgotten the saved primary of " + current.name());
+            report.print(terminal);
             current.primary().ifPresent(primary -> RedisPrimaryText.explain(terminal, primary));
         });
     }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.change;
 
 import java.util.Map;
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.ChangeReport;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -19,10 +20,12 @@ public final class ForgetServiceCommand extends JsonOutputBaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        sidecar().delete("/api/v1/gone/" + SidecarClient.encode(name));
-        return tell(
-                Map.of("forgotten", name),
-                true,
-                terminal -> terminal.say(name + " is forgotten on all nodes, until a container serves it again"));
+        SidecarClient sidecar = sidecar();
+        sidecar.delete("/api/v1/gone/" + SidecarClient.encode(name));
+        ChangeReport report = ChangeReport.await(sidecar, "gone");
+        return tell(report.addedTo(Map.of("forgotten", name)), report.holds(), terminal -> {
+            terminal.say(name + " is forgotten until a container serves it again");
+            report.print(terminal);
+        });
     }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.change;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RollbackPinnedRegistry;
 import org.bolabaden.outrider.config.registry.running.SavedRegistry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.report.api.json.StatusJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -55,18 +57,21 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
             return list(history.generations());
         }
         SavedRegistry target = history.rollback(steps, settings);
-        if (!json()) {
-            terminal.say("serving services.yaml " + target + " until services.yaml changes");
-        }
+
         // After a rollback the registry is meant to differ from services.yaml, so the command fails only if an
         // output did not take effect.
         ReloadResultPrinter printer = new ReloadResultPrinter(terminal, json(), false);
         try {
             SidecarClient sidecar = new SidecarClient(settings);
-            return printer.print(
-                    ProgressSpinner.during(
-                            terminal, "the sidecar reloads", () -> sidecar.reload("/api/v1/reload?fetch=false")),
-                    sidecar);
+            StatusJson.Reloaded reloaded = ProgressSpinner.during(
+                    terminal, "the sidecar reloads", () -> sidecar.reload("/api/v1/reload?fetch=false"));
+            if (!reloaded.registry().version().equals(target.version())) {
+                throw new IOException(
+                        "the rollback to " + target.version() + " is saved, but the sidecar serves services.yaml "
+                                + reloaded.registry().version() + ": see 'outrider status'");
+            }
+            announce(target, settings);
+            return printer.print(reloaded, sidecar);
         } catch (SidecarClient.NotRunningException notRunning) {
             Registry pinned = history.pinned(settings)
                     .map(RollbackPinnedRegistry::lastGood)
@@ -74,8 +79,17 @@ public final class RollbackCommand extends JsonOutputBaseCommand {
                             new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
             OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
+            announce(target, settings);
             return printer.print(ProgressSpinner.during(
                     terminal, "rendering, checking and reloading", () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
+        }
+    }
+
+    private void announce(SavedRegistry target, NodeSettings settings) {
+        if (!json()) {
+            terminal()
+                    .say("serving services.yaml " + target + " until services.yaml changes, on " + settings.node()
+                            + " only and also after a restart");
         }
     }
 

@@ -135,6 +135,18 @@ public final class SidecarClient {
         return ApiJsonMapper.read(get(path), as);
     }
 
+    /** Gets what the status says about the node itself. The whole status has the same fields. */
+    public StatusJson.NodeStatus node() throws IOException {
+        try {
+            return get("/api/v1/node", StatusJson.NodeStatus.class);
+        } catch (RefusedException refused) {
+            if (refused.isUnknown()) {
+                return get("/api/v1/status", StatusJson.NodeStatus.class);
+            }
+            throw refused;
+        }
+    }
+
     /** Gets a response for which the sidecar first asks another program. */
     public <T> T await(String path, Class<T> as) throws IOException {
         return ApiJsonMapper.read(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.cli.command.ChangeReport;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
         description = {
             "Stops new sessions to a node, a service or a backend, and lets open ones finish.",
             "If you drain a whole site, it shows a maintenance page.",
-            "Exit code 1 if sessions are still open when --wait times out; the drain stays in force."
+            "Exit code 1 if the drain is not saved, a closed site may still serve, or --wait times out; the drain stays."
         })
 public final class DrainCommand extends JsonOutputBaseCommand {
     @Mixin
@@ -77,10 +78,15 @@ public final class DrainCommand extends JsonOutputBaseCommand {
         if (!json()) {
             terminal.say(DrainText.sentence(drain));
             DrainText.preview(drain).ifPresent(terminal::say);
+            terminal.out().flush();
+        }
+        ChangeReport report = ChangeReport.await(sidecar, "drains");
+        if (!json() && !(DrainText.isDryRun(drain) && report.holds())) {
+            report.print(terminal);
         }
         DrainWait.Outcome outcome = wait
                 ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.usualLimit(drain)))
-                : new DrainWait.Outcome(drain, true);
+                : new DrainWait.Outcome(drain, isClosedEverywhere(terminal, drain, report));
         // Each warning about a closed site names a way by which clients may still write.
         boolean inDoubt = wait
                 && drain.closes().isPresent()
@@ -88,7 +94,18 @@ public final class DrainCommand extends JsonOutputBaseCommand {
         if (inDoubt && outcome.done()) {
             terminal.remark("outrider: clients may still reach the site's containers, as said above");
         }
-        return tell(outcome.drain(), outcome.done() && !inDoubt, _ -> {});
+        return tell(report.addedTo(outcome.drain()), outcome.done() && !inDoubt && report.holds(), _ -> {});
+    }
+
+    /** Returns false, and says so, if the drain closes a site that another node may still serve. */
+    private static boolean isClosedEverywhere(Terminal terminal, DrainsJson.Drain drain, ChangeReport report) {
+        boolean open = drain.closes().isPresent()
+                && (report.isPendingElsewhere() || !DrainText.unclosed(drain).isEmpty());
+        if (open) {
+            terminal.remark(
+                    "outrider: the site may still serve clients on the nodes that have not confirmed the drain");
+        }
+        return !open;
     }
 
     private ObjectNode request() {

@@ -21,7 +21,7 @@ final class DrainTargetOption {
 
     /** Returns the API path of the target's drain. */
     String path() {
-        return "/api/v1/drains/" + SidecarClient.encode(name)
-                + (kind.isEmpty() ? "" : "?kind=" + SidecarClient.encode(kind));
+        return "/api/v1/drains/" + SidecarClient.encode(name) + "?render=true"
+                + (kind.isEmpty() ? "" : "&kind=" + SidecarClient.encode(kind));
     }
 }

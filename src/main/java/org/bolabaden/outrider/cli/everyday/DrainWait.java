@@ -38,7 +38,9 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
     /** Waits at most for the timeout, even across a restart of the sidecar. The drain stays in force in any case. */
     Outcome until(Drain started, Duration timeout) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        Drain drain = started.closes().isPresent() ? find(sidecar, started).orElse(started) : started;
+        Drain drain = started.closes().isPresent() || started.sessions().isEmpty()
+                ? find(sidecar, started).orElse(started)
+                : started;
         String left = DrainText.left(drain);
         String shown = "";
         while (!DrainText.isEmpty(drain)) {

@@ -56,7 +56,7 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         Optional<NameJson> steps = Optional.empty();
         boolean observed = false;
         try {
-            StatusJson.Status status = sidecar.get("/api/v1/status", StatusJson.Status.class);
+            StatusJson.NodeStatus status = sidecar.node();
             status.registry().error().map(LoadedConfiguration::lastGoodIsUsed).ifPresent(terminal()::remark);
             isolation = status.isolation();
             observed = status.haproxy().observed().orElse(false);

@@ -129,10 +129,12 @@ public final class StatusCommand extends JsonOutputBaseCommand {
         }
         JsonNode response = client.get("/api/v1/status");
         StatusJson.Status status = ApiJsonMapper.read(response, StatusJson.Status.class);
-        List<ServiceJson.Service> services =
-                json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
+
         // Also print the full table for a sidecar of an earlier release, which sends no summary of what is wrong.
         boolean table = all || failed || watch || status.overview().isEmpty();
+        boolean brief = !table && status.isolation().isEmpty();
+        List<ServiceJson.Service> services =
+                json() ? List.of() : client.list("/api/v1/services?brief=" + brief, ServiceJson.Service.class);
         return tell(
                 response,
                 status.status().equals("ok"),

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.cli.offline;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -25,11 +24,12 @@ public final class SidecarHaproxySocketLookup {
             if (namesProxy(settings)) {
                 return directory;
             }
-            JsonNode socket = new SidecarClient(settings)
-                    .get("/api/v1/status")
-                    .path("haproxy")
-                    .path("followed");
-            return socket.isTextual() ? directory.following(socket.asText()) : directory;
+            return new SidecarClient(settings)
+                    .node()
+                    .haproxy()
+                    .followed()
+                    .map(directory::following)
+                    .orElse(directory);
         } catch (IOException | ConfigurationException unknown) {
             // The command itself reports an error in the files, or that it needs a sidecar.
             return directory;

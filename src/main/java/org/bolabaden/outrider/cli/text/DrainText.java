@@ -71,7 +71,7 @@ public final class DrainText {
     }
 
     /** Names the silent nodes whose proxies may still serve a closed site. */
-    private static String unclosed(Drain drain) {
+    public static String unclosed(Drain drain) {
         return nodes(drain, peer -> drain.closes().isPresent() && !peer.up() && peer.serving());
     }
 

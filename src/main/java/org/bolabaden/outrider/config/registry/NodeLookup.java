@@ -166,7 +166,7 @@ public final class NodeLookup {
         return name.indexOf('.') >= 0;
     }
 
-    private static String label(String name) {
+    static String label(String name) {
         return isFull(name) ? name.substring(0, name.indexOf('.')) : name;
     }
 

@@ -34,6 +34,9 @@ public record Registry(
     /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 
+    // With this many backends, a plan or an overview takes about as long as the start of a command.
+    private static final int MAX_SMALL = 1_000;
+
     public Registry {
         nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
         services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
@@ -91,6 +94,14 @@ public record Registry(
         return Optional.ofNullable(services.get(name));
     }
 
+    /** Returns true if a plan or an overview of all backends takes too long for a command about one service. */
+    public boolean isLarge() {
+        return services.values().stream()
+                        .mapToInt(service -> service.backends().size())
+                        .sum()
+                > MAX_SMALL;
+    }
+
     /** All backends of all services, in order. */
     public List<Backend> backends() {
         List<Backend> all = new ArrayList<>();
@@ -107,21 +118,31 @@ public record Registry(
         if (nodes.containsKey(node) && nodes.containsKey(self)) {
             return NodeLookup.lower(node.value()).equals(NodeLookup.lower(self.value()));
         }
-        NodeLookup lookup = lookup(self);
+        NodeLookup lookup = lookup(self, node);
         return lookup.isSelf(lookup.nodeOf(node.value()));
     }
 
     /** Returns the registry's name for the node whose configured name is {@code self}. */
     public NodeName nameOf(NodeName self) {
         // Most nodes have an entry of their exact name, which saves the walk through all backends.
-        return nodes.containsKey(self) ? self : lookup(self).self();
+        return nodes.containsKey(self) ? self : lookup(self, self).self();
     }
 
-    private NodeLookup lookup(NodeName self) {
-        List<String> hosts = backends().stream()
-                .filter(backend -> backend.url().isEmpty())
-                .map(backend -> backend.node().value())
-                .toList();
+    /** Returns a lookup for these two names. Of the backends' hosts, only those with their first labels can matter. */
+    private NodeLookup lookup(NodeName self, NodeName other) {
+        String own = NodeLookup.label(self.value());
+        String asked = NodeLookup.label(other.value());
+        List<String> hosts = new ArrayList<>();
+        for (Service service : services.values()) {
+            for (Backend backend : service.backends()) {
+                String host = backend.node().value();
+                if (backend.url().isEmpty()
+                        && (host.regionMatches(true, 0, own, 0, own.length())
+                                || host.regionMatches(true, 0, asked, 0, asked.length()))) {
+                    hosts.add(host);
+                }
+            }
+        }
         return new NodeLookup(nodes.values(), hosts, self, address -> false);
     }
 

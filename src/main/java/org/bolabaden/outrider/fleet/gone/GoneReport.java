@@ -17,4 +17,10 @@ public record GoneReport(List<GoneNote> notes, List<ForgottenServiceTombstone> f
         notes = List.copyOf(notes);
         forgotten = List.copyOf(forgotten);
     }
+
+    /** Returns true if this report knows each note of {@code outrider forget} that is in force in the other. */
+    public boolean hasForgottenAllOf(GoneReport other) {
+        return other.forgotten.stream()
+                .allMatch(note -> note.over() || forgotten.contains(note) || forgotten.contains(note.ended()));
+    }
 }

@@ -34,6 +34,7 @@ import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainCopies;
 import org.bolabaden.outrider.health.drain.DrainExpiryClock;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainJson;
@@ -90,7 +91,9 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Runs> runs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ejected,
         Optional<NodeExposureJson> exposure,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectedSite> protectedSites)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectedSite> protectedSites,
+        Optional<Boolean> wantsDrainCopies,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DrainJson> drainCopies)
         implements JsonRecord {
     /** The path at which peers poll the report. */
     public static final String PATH = "/api/v1/local";
@@ -98,7 +101,14 @@ public record NodeReportJson(
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MAX = 20_000;
     private static final List<String> BOUNDED = List.of(
-            "/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected", "/protected_sites");
+            "/backends/not_up",
+            "/drains",
+            "/undrained",
+            "/in_force",
+            "/vouched",
+            "/ejected",
+            "/protected_sites",
+            "/drain_copies");
     // A node with more faults tells its peers the first ones, and shows all of them itself.
     private static final int MAX_FAULTS = 200;
     private static final int MAX_CONTAINERS = 2_000;
@@ -221,7 +231,9 @@ public record NodeReportJson(
                 Runs.of(report.containerNames()),
                 report.ejected().stream().sorted().toList(),
                 report.exposure().map(NodeExposureJson::of),
-                sorted(report.protectedSites().byService(), ProtectedSite::new));
+                sorted(report.protectedSites().byService(), ProtectedSite::new),
+                Optional.of(true).filter(_ -> report.drains().copies().wanted()),
+                DrainJson.copied(report.drains()));
     }
 
     private static <K, V, E> List<E> sorted(Map<K, V> all, BiFunction<K, V, E> entry) {
@@ -319,6 +331,17 @@ public record NodeReportJson(
                         .collect(Collectors.toMap(ProtectedSite::service, ProtectedSite::rules, (_, _) -> List.of()))));
     }
 
+    private static Drain printable(Drain drain, NodeName by) {
+        return new Drain(
+                drain.target(),
+                drain.reason().map(NodeReportJson::printable),
+                drain.since(),
+                drain.until(),
+                drain.forced(),
+                by,
+                drain.closure());
+    }
+
     private static String printable(String text) {
         return PrintableText.line(text, MAX_TEXT);
     }
@@ -338,21 +361,19 @@ public record NodeReportJson(
     private LocalDrains drainsOf(NodeName author) {
         // The author is always the reporting node: a node cannot report a drain in another's name.
         List<Drain> made = drains.stream()
+                .map(one -> printable(one.toDrain(author), author))
+                .toList();
+        List<Drain> copies = drainCopies.stream()
                 .map(one -> one.toDrain(author))
-                .map(drain -> new Drain(
-                        drain.target(),
-                        drain.reason().map(NodeReportJson::printable),
-                        drain.since(),
-                        drain.until(),
-                        drain.forced(),
-                        author,
-                        drain.closure()))
+                .map(drain -> printable(drain, drain.by()))
                 .toList();
         LocalDrains local = new LocalDrains(
                 new Drains(made),
                 undrained.stream().map(DrainJson.Id::toId).collect(Collectors.toSet()),
                 clock.map(DrainExpiryClock::showing).orElse(DrainExpiryClock.OURS));
-        return holds.map(some -> some.addedTo(local, author)).orElse(local);
+        return holds.map(some -> some.addedTo(local, author))
+                .orElse(local)
+                .with(new DrainCopies(wantsDrainCopies.orElse(false), new Drains(copies)));
     }
 
     /** Returns the detail of a problem document (RFC 9457) on one line; empty if the bytes are no such document. */

@@ -356,7 +356,9 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     }
 
     private void tellFollowers(Peers before, Peers after) {
-        if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
+        if (!before.made().equals(after.made())
+                || !before.revoked().equals(after.revoked())
+                || !before.copies().equals(after.copies())) {
             keep();
             listeners.planner().run();
             listeners.routing().run();

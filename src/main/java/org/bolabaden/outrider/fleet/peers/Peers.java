@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.PeerDrainSupplier;
 import org.bolabaden.outrider.health.drain.SiteHold;
 
@@ -58,6 +60,28 @@ public final class Peers implements PeerDrainSupplier {
         }
         made = drains.withHolds(byNode.values().stream().flatMap(Peers::holdsOf).toList());
         revoked = Set.copyOf(ended);
+    }
+
+    @Override
+    public Drains asReported() {
+        return union(LocalDrains::asReported);
+    }
+
+    @Override
+    public Drains copies() {
+        return union(drains -> drains.copies().ofOthers());
+    }
+
+    private Drains union(Function<LocalDrains, Drains> part) {
+        return byNode.values().stream()
+                .flatMap(peer -> peer.lastReport().stream())
+                .map(report -> part.apply(report.drains()))
+                .reduce(Drains.NONE, Drains::and);
+    }
+
+    @Override
+    public boolean areAllHeard() {
+        return byNode.values().stream().allMatch(peer -> peer.heard().isPresent());
     }
 
     /** Unlike a drain, a hold ends with the Outrider that has it. */

@@ -218,6 +218,11 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         return gone;
     }
 
+    /** Returns why a restart would undo {@link #forget}; empty if it would not. */
+    public Optional<String> forgottenUnsaved() {
+        return store.goneUnsaved();
+    }
+
     private RoutingDecision decide() {
         synchronized (deciding) {
             return decide(routing.get().previous());

@@ -44,6 +44,9 @@ public record DrainImpact(List<ServiceName> unserved, List<ServiceName> irreplac
         List<ServiceName> irreplaceable = new ArrayList<>();
         List<BackendId> primaries = new ArrayList<>();
         for (Service service : input.registry().services().values()) {
+            if (!target.mayInclude(service)) {
+                continue;
+            }
             if (service.namesPrimary()) {
                 service.backends().stream()
                         .filter(backend -> target.covers(service, backend))

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 /**
  * One drain as JSON, in the state file and in a node's report to its peers.
  *
- * @param by never written, since each node stores and reports only its own drains
+ * @param by only in the copy of another node's drain
  */
 @RegisterForReflection
 public record DrainJson(
@@ -27,16 +27,27 @@ public record DrainJson(
     /** Returns a node's own drains. */
     public static List<DrainJson> made(LocalDrains own) {
         return own.drains().all().stream()
-                .map(drain -> new DrainJson(
-                        drain.target().toString(),
-                        drain.target().kind().word(),
-                        drain.reason(),
-                        drain.since(),
-                        drain.until(),
-                        drain.forced(),
-                        Optional.empty(),
-                        drain.closure()))
+                .map(drain -> of(drain, Optional.empty()))
                 .toList();
+    }
+
+    /** Returns a node's copies of the other nodes' drains. */
+    public static List<DrainJson> copied(LocalDrains own) {
+        return own.copies().ofOthers().all().stream()
+                .map(drain -> of(drain, Optional.of(drain.by().value())))
+                .toList();
+    }
+
+    private static DrainJson of(Drain drain, Optional<String> by) {
+        return new DrainJson(
+                drain.target().toString(),
+                drain.target().kind().word(),
+                drain.reason(),
+                drain.since(),
+                drain.until(),
+                drain.forced(),
+                by,
+                drain.closure());
     }
 
     /** Returns the other nodes' drains that were undrained on a node, in a fixed order. */

@@ -1,13 +1,17 @@
 package org.bolabaden.outrider.health.drain;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
@@ -19,6 +23,9 @@ import org.bolabaden.outrider.support.observe.EventSink;
 /**
  * Keeps this node's drains in memory and on the disk, and merges them with the other nodes' drains. Safe for use by
  * several threads. Methods that change drains write a file; the others never block.
+ *
+ * <p>A node that starts without a readable file may have lost drains. Until each peer has answered, it takes back those
+ * of which a peer has a copy. It revokes a drain of its own that it ends meanwhile, so that no copy brings that back.
  */
 public final class DrainManager implements FailedWriteRetrier {
     private final DrainFile file;
@@ -32,6 +39,7 @@ public final class DrainManager implements FailedWriteRetrier {
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
     private volatile DrainsWithClockOffset stored;
+    private volatile boolean recovering;
     // The state file is guarded by the lock "changing".
     private final FailureReportingStateWriter stateWriter;
 
@@ -65,7 +73,8 @@ public final class DrainManager implements FailedWriteRetrier {
         this.clock = clock;
         this.holds = new SiteHolds(() -> peerDrains.get().made().holds(), clock);
         this.stateWriter = new FailureReportingStateWriter(events, "a restart now would forget what is drained");
-        this.stored = new DrainsWithClockOffset(read(), clockOffset.get());
+        this.stored = new DrainsWithClockOffset(read().withoutRevocationsOf(self), clockOffset.get());
+        this.recovering = Files.notExists(file.path());
     }
 
     private LocalDrains read() {
@@ -73,7 +82,8 @@ public final class DrainManager implements FailedWriteRetrier {
             return file.read(self);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage() + "; nothing is drained, " + setAside()));
+                    .reason(unreadable.getMessage() + "; only the drains that other nodes know are taken back, "
+                            + setAside()));
             return LocalDrains.NONE;
         }
     }
@@ -106,11 +116,25 @@ public final class DrainManager implements FailedWriteRetrier {
 
     /** Returns what this node tells its peers of its drains and holds. Never blocks. */
     public LocalDrains shared() {
-        return holds.addedTo(own()).sharedAt(clock.instant());
+        PeerDrainSupplier peers = peerDrains.get();
+        Instant now = clock.instant();
+        // This is asked first, so that a report that wants no copies has all drains that were taken back.
+        boolean wanted = recovering && !peers.areAllHeard();
+        LocalDrains own = own();
+        Drains copies = peers.asReported().without(own.revoked()).without(peers.revoked());
+        return holds.addedTo(own).with(new DrainCopies(wanted, copies)).sharedAt(now);
+    }
+
+    /** Returns true if a node that has these drains in force knows of all drains and undrains that were made here. */
+    public boolean areFollowedBy(Set<DrainId> there) {
+        Set<DrainId> made = inForce().by(self).all().stream().map(Drain::id).collect(Collectors.toSet());
+        return made.equals(there.stream().filter(id -> id.by().equals(self)).collect(Collectors.toSet()))
+                && Collections.disjoint(there, own().revoked());
     }
 
     /** Removes the local drains that have expired or were ended on another node, and returns the drains in force. */
     public Drains settle(Instant now) {
+        recover();
         if (isUnsettled(now)) {
             synchronized (changing) {
                 List<Drain> over = own().drains().overAt(now);
@@ -139,18 +163,48 @@ public final class DrainManager implements FailedWriteRetrier {
         return inForce(now);
     }
 
+    /** Saves the drains that were taken back, and ends the recovery once each peer has answered. */
+    private void recover() {
+        if (!recovering) {
+            return;
+        }
+        synchronized (changing) {
+            boolean complete = peerDrains.get().areAllHeard();
+            LocalDrains before = stored.after(clockOffset.get()).own();
+            LocalDrains next = complete ? own().withoutRevocationsOf(self) : own();
+            if (!next.equals(before)) {
+                keep(next);
+            }
+            recovering &= !complete;
+            next.drains().all().stream()
+                    .filter(drain -> !before.drains().all().contains(drain))
+                    .forEach(drain -> emit(
+                            "drain_started",
+                            drain.target(),
+                            drain.target() + " " + drain
+                                    + "; this node had lost the drain, and has taken it back from another"));
+        }
+    }
+
     private boolean isUnsettled(Instant now) {
         return !stored.own().equals(settled(now));
     }
 
     private LocalDrains settled(Instant now) {
         PeerDrainSupplier peers = peerDrains.get();
-        return own().with(own().drains().at(now).without(peers.revoked())).keeping(peers);
+        return own().with(own().drains().at(now).without(peers.revoked())).keeping(peers, self);
     }
 
     /** Returns the drains and undrains that operators made on this node. Never blocks. */
     public LocalDrains own() {
-        return stored.after(clockOffset.get()).own();
+        // The flag is read first, since the end of a recovery stores the drains before it clears the flag.
+        boolean takesBack = recovering;
+        LocalDrains saved = stored.after(clockOffset.get()).own();
+        if (!takesBack) {
+            return saved;
+        }
+        PeerDrainSupplier peers = peerDrains.get();
+        return saved.takingBack(peers.copies().by(self).at(clock.instant()).without(peers.revoked()));
     }
 
     /**
@@ -228,12 +282,13 @@ public final class DrainManager implements FailedWriteRetrier {
      */
     public boolean remove(DrainTarget target) {
         synchronized (changing) {
+            recover();
             List<Drain> ended = inForce(clock.instant()).all().stream()
                     .filter(drain -> drain.target().equals(target))
                     .toList();
             LocalDrains next = own().with(own().drains().without(target));
             for (Drain drain : ended) {
-                next = drain.by().equals(self) ? next : next.and(drain.id());
+                next = drain.by().equals(self) && !recovering ? next : next.and(drain.id());
             }
             if (!ended.isEmpty()) {
                 keep(next);
@@ -251,6 +306,11 @@ public final class DrainManager implements FailedWriteRetrier {
         DrainsWithClockOffset now = new DrainsWithClockOffset(next, clockOffset.get());
         stateWriter.write(() -> file.write(next));
         stored = now;
+    }
+
+    /** Returns why the drains are not on the disk as they are now; empty if they are. */
+    public Optional<String> unsaved() {
+        return stateWriter.fault();
     }
 
     @Override

@@ -50,6 +50,15 @@ public sealed interface DrainTarget {
         };
     }
 
+    /** Returns false if the names alone show that no backend of the service is a part of this target. */
+    default boolean mayInclude(Service service) {
+        return switch (this) {
+            case OfNode _ -> true;
+            case OfService of -> isOf(of.service, service);
+            case OfBackend of -> isOf(of.backend.service(), service);
+        };
+    }
+
     /** All targets that take this backend of that service out. */
     static Stream<DrainTarget> covering(Service service, Backend backend) {
         return Stream.concat(
@@ -63,6 +72,7 @@ public sealed interface DrainTarget {
     /** Returns the backends that this target covers, in the registry's order. */
     default List<BackendId> among(Registry registry) {
         return registry.services().values().stream()
+                .filter(this::mayInclude)
                 .flatMap(service -> service.backends().stream()
                         .filter(backend -> covers(service, backend))
                         .map(Backend::id))

@@ -104,9 +104,10 @@ public record DrainTargetParser(Registry registry, Optional<DrainTarget.Kind> ki
         if (slash < 0) {
             return List.of();
         }
+        String name = text.substring(0, slash);
         String endpoint = text.substring(slash + 1);
         return registry.services().values().stream()
-                .filter(service -> service.isCalled(text.substring(0, slash)))
+                .filter(service -> service.isCalled(name))
                 .flatMap(service -> service.backends().stream())
                 .filter(backend -> backend.id().endpoint().toString().equalsIgnoreCase(endpoint)
                         || backend.id().serverName().equalsIgnoreCase(endpoint)
@@ -119,8 +120,11 @@ public record DrainTargetParser(Registry registry, Optional<DrainTarget.Kind> ki
     }
 
     private List<DrainTarget> nodes(String text) {
-        return names().stream()
+        return Stream.concat(
+                        registry.nodes().keySet().stream(),
+                        registry.backends().stream().map(Backend::node))
                 .filter(name -> name.value().equalsIgnoreCase(text))
+                .distinct()
                 .<DrainTarget>map(DrainTarget.OfNode::new)
                 .toList();
     }

@@ -66,6 +66,11 @@ public record Drains(List<Drain> all, List<SiteHold> holds) {
                 all.stream().filter(drain -> !drain.target().equals(target)).toList(), holds);
     }
 
+    /** Returns the drains that were made on that node. */
+    public Drains by(NodeName node) {
+        return new Drains(all.stream().filter(drain -> drain.by().equals(node)).toList());
+    }
+
     /** Returns a copy without the revoked drains. */
     public Drains without(Set<DrainId> revoked) {
         return all.isEmpty() || revoked.isEmpty()

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The drains and undrains that operators made on one node. Immutable.
@@ -16,9 +17,14 @@ import java.util.stream.Collectors;
  * @param clock the clock that the drains' ends refer to
  * @param knownHolds in a report, the ids of the other nodes' holds that lock a service there; empty for a release without
  *     holds
+ * @param copies only in a report
  */
 public record LocalDrains(
-        Drains drains, Set<DrainId> revoked, DrainExpiryClock clock, Optional<Set<String>> knownHolds) {
+        Drains drains,
+        Set<DrainId> revoked,
+        DrainExpiryClock clock,
+        Optional<Set<String>> knownHolds,
+        DrainCopies copies) {
     /** The state of a node without drains or undrains. */
     public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
 
@@ -28,7 +34,7 @@ public record LocalDrains(
 
     /** Creates local drains that say nothing of holds. */
     public LocalDrains(Drains drains, Set<DrainId> revoked, DrainExpiryClock clock) {
-        this(drains, revoked, clock, Optional.empty());
+        this(drains, revoked, clock, Optional.empty(), DrainCopies.NONE);
     }
 
     /** Creates local drains whose ends refer to this node's clock. */
@@ -43,7 +49,11 @@ public record LocalDrains(
     public LocalDrains sharedAt(Instant now) {
         return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
                 ? new LocalDrains(
-                        drains, revoked, DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)), knownHolds)
+                        drains,
+                        revoked,
+                        DrainExpiryClock.showing(now.truncatedTo(ChronoUnit.SECONDS)),
+                        knownHolds,
+                        copies)
                 : this;
     }
 
@@ -53,16 +63,41 @@ public record LocalDrains(
      * @param earlier this method's result for the peer's previous report
      */
     public LocalDrains receivedAt(Instant now, LocalDrains earlier) {
-        if (clock.shown().isEmpty()) {
-            return this;
-        }
-        DrainExpiryClock here = clock.comparedWith(now, earlier.clock);
-        return new LocalDrains(drains.later(here.moved()), revoked, here, knownHolds);
+        DrainExpiryClock here = clock.shown().isEmpty() ? clock : clock.comparedWith(now, earlier.clock);
+        Drains told = clock.shown().isEmpty() ? drains : drains.later(here.moved());
+        return new LocalDrains(
+                copies.wanted()
+                        ? earlier.drains.at(now).without(revoked).and(told).withHolds(told.holds())
+                        : told,
+                revoked,
+                here,
+                knownHolds,
+                copies);
+    }
+
+    /** Returns a peer's drains with the ends that the peer gave. */
+    public Drains asReported() {
+        return new Drains(drains.later(clock.moved().negated()).all());
+    }
+
+    public LocalDrains with(DrainCopies others) {
+        return new LocalDrains(drains, revoked, clock, knownHolds, others);
+    }
+
+    /** Returns a copy with those of the drains that were not ended, and whose target has no drain here. */
+    LocalDrains takingBack(Drains lost) {
+        return lost.isEmpty() ? this : with(lost.without(revoked).and(drains));
+    }
+
+    /** Returns a copy that revokes no drain of that node. */
+    LocalDrains withoutRevocationsOf(NodeName node) {
+        return new LocalDrains(
+                drains, revoked.stream().filter(id -> !id.by().equals(node)).collect(Collectors.toSet()));
     }
 
     /** Returns a copy with the node's own holds, and the ids of those that it has heard of. */
     LocalDrains withHolds(List<SiteHold> own, Set<String> known) {
-        return new LocalDrains(drains.withHolds(own), revoked, clock, Optional.of(Set.copyOf(known)));
+        return new LocalDrains(drains.withHolds(own), revoked, clock, Optional.of(Set.copyOf(known)), copies);
     }
 
     /** Returns a copy with these drains instead. */
@@ -77,14 +112,15 @@ public record LocalDrains(
         return new LocalDrains(drains, more);
     }
 
-    /** Returns a copy without the revocations whose drain is known to be gone. */
-    public LocalDrains keeping(PeerDrainSupplier peers) {
+    /** Returns a copy without the revocations whose drain is known to be gone, apart from those of its own node. */
+    public LocalDrains keeping(PeerDrainSupplier peers, NodeName self) {
         return revoked.isEmpty()
                 ? this
                 : new LocalDrains(
                         drains,
                         revoked.stream()
-                                .filter(id -> !peers.isKnown(id.by())
+                                .filter(id -> id.by().equals(self)
+                                        || !peers.isKnown(id.by())
                                         || peers.made().all().stream()
                                                 .anyMatch(drain -> drain.id().equals(id)))
                                 .collect(Collectors.toSet()));

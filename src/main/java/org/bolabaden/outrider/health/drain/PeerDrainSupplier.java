@@ -16,4 +16,19 @@ public interface PeerDrainSupplier {
 
     /** Returns true if all drains that the given node made are known. */
     boolean isKnown(NodeName node);
+
+    /** Returns the other nodes' drains with the ends that those nodes gave. */
+    default Drains asReported() {
+        return made();
+    }
+
+    /** Returns the copies that the other nodes keep of drains that they did not make. */
+    default Drains copies() {
+        return Drains.NONE;
+    }
+
+    /** Returns true if each other node has answered this process. */
+    default boolean areAllHeard() {
+        return true;
+    }
 }

@@ -5,11 +5,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.time.Deadline;
 
 /** Keeps the decisions about the primaries across restarts. No caller waits for the disk after the start. */
 final class PrimariesOnDisk implements AutoCloseable {
@@ -17,11 +20,15 @@ final class PrimariesOnDisk implements AutoCloseable {
     // The history of failovers is written at most this often. A decision is written at once.
     private static final Duration HISTORY_EVERY = Duration.ofSeconds(1);
 
+    private static final Duration MAX_WRITE = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofMillis(10);
+
     private final Path file;
     private final InstantSource clock;
     private final BackgroundWriter thread = new BackgroundWriter("primaries-file");
     private final FailureReportingStateWriter writer;
     private volatile PrimaryStateFile written;
+    private volatile PrimaryStateFile wanted;
     private Instant writtenAt = Instant.EPOCH;
 
     PrimariesOnDisk(Path stateDirectory, EventSink events, InstantSource clock) {
@@ -30,6 +37,7 @@ final class PrimariesOnDisk implements AutoCloseable {
         this.writer = new FailureReportingStateWriter(
                 events, "if Outrider restarted now, it would forget the current primaries");
         this.written = read(file, events);
+        this.wanted = written;
     }
 
     private static PrimaryStateFile read(Path file, EventSink events) {
@@ -46,7 +54,19 @@ final class PrimariesOnDisk implements AutoCloseable {
         return written;
     }
 
+    /** Returns why the last decision is not on the disk; empty if it is. Waits a moment for its write. */
+    Optional<String> unsaved() {
+        Deadline deadline = Deadline.after(MAX_WRITE);
+        while (!wanted.decidesLike(written) && !writer.isBehind() && !deadline.hasPassed()) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return wanted.decidesLike(written)
+                ? Optional.empty()
+                : writer.fault().or(() -> Optional.of("the disk is slow"));
+    }
+
     void save(PrimaryStateFile next) {
+        wanted = next;
         if (!next.equals(written)) {
             thread.submit(() -> write(next));
         }

@@ -181,6 +181,11 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
         return true;
     }
 
+    /** Returns why a restart would undo the last decision; empty if it would not. Blocks for up to a second. */
+    public Optional<String> unsaved() {
+        return disk.unsaved();
+    }
+
     /** Processes one observation of a Sentinel or Redis server. Never blocks; any thread may call it. */
     public void observe(SentinelObservationMessage message) {
         quietFrom.put(message.service(), Deadline.after(QUIET));

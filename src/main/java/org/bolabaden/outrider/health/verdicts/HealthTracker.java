@@ -391,6 +391,13 @@ public final class HealthTracker implements ProbeListener, Stage {
         return Collections.unmodifiableMap(new HashMap<>(health));
     }
 
+    /** Returns a copy of the health of these backends. */
+    public Map<BackendId, BackendHealth> snapshot(List<Backend> backends) {
+        Map<BackendId, BackendHealth> some = new HashMap<>();
+        backends.forEach(backend -> of(backend.id()).ifPresent(known -> some.put(backend.id(), known)));
+        return some;
+    }
+
     /** Returns which of the registry's backends are not up. It walks through them only after a change. */
     public AllBackendsHealthSummary summary(Registry registry) {
         return summary.of(List.of(registry, statusChanges.get()), () -> AllBackendsHealthSummary.of(registry, health));

@@ -18,8 +18,10 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 public class DrainsResource {
     private static final String TARGET = "A node, a service, or SERVICE/HOST:PORT";
     private static final String KIND = "node, service or backend, where a name could be more than one of them";
+
+    private static final String RENDER = "Answer only when the proxies' files have been written";
 
     private final Stages stages;
     private final OperatorCommandExecutor operator;
@@ -92,6 +96,7 @@ public class DrainsResource {
             @Context HttpServerRequest request,
             @Parameter(description = TARGET) @PathParam("target") String target,
             @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind,
+            @Parameter(description = RENDER) @QueryParam("render") boolean render,
             @Nullable String body) {
         writeAccess.require(request);
         DrainRequest options = parseRequest(Optional.ofNullable(body).orElse(""));
@@ -101,7 +106,11 @@ public class DrainsResource {
         try {
             List<String> warnings = new ArrayList<>();
             stages.traefikSessions().uncounted().ifPresent(warnings::add);
-            return DrainsJson.drain(operator.drain(found, options, warnings::add), stages, stages.busy())
+            Drain drain = operator.drain(found, options, warnings::add);
+            if (render) {
+                operator.renderDrains();
+            }
+            return DrainsJson.drain(drain, stages, stages.services().isLarge() ? Map.of() : stages.busy())
                     .warning(warnings);
         } catch (DrainRefusedException refused) {
             throw new ClientErrorException(refused.getMessage(), Response.Status.CONFLICT, refused);
@@ -119,13 +128,17 @@ public class DrainsResource {
     public void undrain(
             @Context HttpServerRequest request,
             @Parameter(description = TARGET) @PathParam("target") String target,
-            @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind) {
+            @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind,
+            @Parameter(description = RENDER) @QueryParam("render") boolean render) {
         writeAccess.require(request);
         Drains drains = stages.drains().inForce();
         DrainTarget found = find(target, kind, drains);
         if (!operator.undrain(found)) {
             throw new NotFoundException(
                     found.kind().word() + " " + found + " is not drained; drained: " + names(drains));
+        }
+        if (render) {
+            operator.renderDrains();
         }
     }
 

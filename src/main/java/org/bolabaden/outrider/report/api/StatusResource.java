@@ -46,13 +46,26 @@ public class StatusResource {
     @GET
     @Path("/status")
     public StatusJson.Status status() {
+        stages.planned().awaitExpected();
         return StatusJson.status(stages);
     }
 
+    /** Returns the part of the status that is about the node itself. */
+    @GET
+    @Path("/node")
+    public StatusJson.NodeStatus node() {
+        return StatusJson.node(stages);
+    }
+
+    /** Returns all services. With {@code brief}, the backends that are healthy and have their whole share are left out. */
     @GET
     @Path("/services")
-    public List<ServiceJson.Service> services() {
-        return ServiceJson.services(stages);
+    public List<ServiceJson.Service> services(@QueryParam("brief") boolean brief) {
+        stages.planned().awaitExpected();
+        List<ServiceJson.Service> all = ServiceJson.services(stages);
+        return brief
+                ? all.stream().map(ServiceJson.Service::withoutHealthyBackends).toList()
+                : all;
     }
 
     @GET
@@ -60,6 +73,7 @@ public class StatusResource {
     @APIResponse(responseCode = "200", description = "The service")
     @APIResponse(responseCode = "404", description = "No such service")
     public ServiceJson.Service service(String name) {
+        stages.planned().awaitExpected();
         return ServiceJson.service(name, stages);
     }
 
@@ -72,6 +86,7 @@ public class StatusResource {
     @APIResponse(responseCode = "200", description = "The request path")
     @APIResponse(responseCode = "404", description = "No such host or service")
     public NameJson name(String name, @QueryParam("ask") boolean ask) throws InterruptedException {
+        stages.planned().awaitExpected();
         if (ask) {
             NameJson.ask(name, stages);
         }
@@ -81,7 +96,7 @@ public class StatusResource {
     @GET
     @Path("/backends")
     public List<ServiceJson.Backend> backends() {
-        return services().stream()
+        return services(false).stream()
                 .flatMap(service -> service.backends().stream())
                 .toList();
     }

@@ -23,6 +23,10 @@ public record LocalProxyObservations(
         List<HopToPeerEntryPoint> hops,
         Set<String> labelled) {
 
+    LocalProxyObservations with(List<PathObservation> others) {
+        return new LocalProxyObservations(others, faults, ofOwners, routed, certificates, hops, labelled);
+    }
+
     /** Returns the evidence of a node that has seen these request paths, and nothing else. */
     public static LocalProxyObservations of(List<PathObservation> paths) {
         return new LocalProxyObservations(paths, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());

@@ -47,6 +47,22 @@ public record NodeState(
                 now, plan, health, proxies, planned, nodes, isolation, downSince, failures, proxyObservations, others);
     }
 
+    /** Returns this state with other observations of request paths. */
+    public NodeState withPaths(List<PathObservation> paths) {
+        return new NodeState(
+                now,
+                plan,
+                health,
+                proxies,
+                planned,
+                nodes,
+                isolation,
+                downSince,
+                failures,
+                proxyObservations.with(paths),
+                diagnosed);
+    }
+
     OverviewInput.OfNode self() {
         return nodes.getFirst();
     }

@@ -41,9 +41,14 @@ public final class RequestPathTracer {
         this.destination = destination;
         this.overview = overview;
         this.faults = state.faults().stream().filter(this::concerns).toList();
-        this.way = Optional.ofNullable(new SiteHealthEvaluator(state, new ServiceStateAssembler(state).all())
-                .all()
-                .get(destination.map(to -> to.service().name().value()).orElse(host)));
+        this.way = Optional.ofNullable(
+                new SiteHealthEvaluator(state, new ServiceStateAssembler(state).only(this::isAskedFor))
+                        .all()
+                        .get(destination.map(to -> to.service().name().value()).orElse(host)));
+    }
+
+    private boolean isAskedFor(Service service) {
+        return destination.map(to -> to.service().name().equals(service.name())).orElse(true);
     }
 
     private boolean concerns(OverviewInput.OfName fault) {
@@ -103,7 +108,9 @@ public final class RequestPathTracer {
     }
 
     private Optional<StepResult> unverified(RequestPathStep step) {
-        return way.filter(seen -> seen.step() == step && overview.unverified().contains(seen.name()))
+        return way.filter(seen -> seen.step() == step
+                        && !seen.result().passes()
+                        && overview.unverified().contains(seen.name()))
                 .map(seen -> StepResult.unknown(
                         step,
                         "not verified: " + seen.account() + (seen.remedy().isEmpty() ? "" : ". " + seen.remedy())));

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
@@ -29,10 +30,17 @@ record ServiceStateAssembler(NodeState state) {
     private static final Set<Integer> OF_A_PROXY = Set.of(404, 502, 503, 504, HopHeaders.ABSENT);
 
     List<OverviewInput.OfService> all() {
+        return only(_ -> true);
+    }
+
+    List<OverviewInput.OfService> only(Predicate<Service> wanted) {
         return Stream.concat(
                         state.plan().services().values().stream()
+                                .filter(service -> wanted.test(service.service()))
                                 .map(service -> service(service, state.proxies().served(service))),
-                        PlannedRouting.of(state.plan()).passthrough().stream().map(this::ofPassthrough))
+                        PlannedRouting.of(state.plan()).passthrough().stream()
+                                .filter(name -> wanted.test(name.service()))
+                                .map(this::ofPassthrough))
                 .toList();
     }
 

@@ -66,13 +66,13 @@ record HaproxyDrainPrecheck(Stages stages) {
                         && stages.settings().dns().isPresent());
     }
 
-    /** Returns the backends that cannot take over a drained backend's clients, because HAProxy keeps them out. */
-    Set<BackendId> keptOut() {
+    /** Returns the backends of the target's services that cannot take over a drained backend's clients, because HAProxy keeps them out. */
+    Set<BackendId> keptOut(DrainTarget target) {
         Set<String> managed = managedServices().backends().keySet();
         BackendsReceivingTraffic proxies = stages.proxies();
         Set<BackendId> out = new HashSet<>();
         stages.plan().services().forEach((name, service) -> {
-            if (managed.contains(name.value())) {
+            if (target.mayInclude(service.service()) && managed.contains(name.value())) {
                 proxies.served(service)
                         .servers()
                         .forEach((backend, server) -> server.out()

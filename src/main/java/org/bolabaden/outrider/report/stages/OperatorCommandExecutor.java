@@ -36,7 +36,7 @@ import org.jboss.logging.Logger;
  */
 public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadRegistry) {
     private static final Duration MAX_RELOAD = Duration.ofSeconds(30);
-    private static final Duration MAX_PLANNING = Duration.ofSeconds(2);
+
     private static final Duration MAX_MOVE = Duration.ofSeconds(30);
     private static final Logger LOG = Logger.getLogger(OperatorCommandExecutor.class);
 
@@ -101,7 +101,7 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
     }
 
     /**
-     * Starts or changes the target's drain. Blocks until it is planned, for at most two seconds.
+     * Starts or changes the target's drain. Blocks as {@link #planDrains} does.
      *
      * @param unsafe is told why moving a primary may lose writes, and which clients the drain cannot move
      * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
@@ -124,26 +124,26 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
                 throw new DrainRefusedException(
                         target, "this is a dry run, in which Outrider starts no failover; leave out --move-primary");
             }
-            stages.drains().refuseIfLast(target, request, impactInput());
+            stages.drains().refuseIfLast(target, request, impactInput(target));
             movePrimaries(target, request.forced(), unsafe);
         }
         Drain drain = site.isPresent()
-                ? site.get().close(request, impactInput(), unsafe)
-                : stages.drains().add(target, request, impactInput());
+                ? site.get().close(request, impactInput(target), unsafe)
+                : stages.drains().add(target, request, impactInput(target));
         missing.ofDrain().ifPresent(unsafe);
-        awaitNewPlan();
+        planDrains();
         return drain;
     }
 
-    private DrainImpact.Input impactInput() {
-        Map<BackendId, BackendHealth> health = stages.health().snapshot();
+    private DrainImpact.Input impactInput(DrainTarget target) {
+
         Map<BackendId, PassthroughCopies.Copy> passthroughCopies =
                 stages.discovery().routing().planned().passthroughCopies();
-        Set<BackendId> keptOut = new HaproxyDrainPrecheck(stages).keptOut();
+        Set<BackendId> keptOut = new HaproxyDrainPrecheck(stages).keptOut(target);
         return new DrainImpact.Input(
                 stages.drainable(),
                 id -> {
-                    BackendHealth known = health.get(id);
+                    BackendHealth known = stages.health().of(id).orElse(null);
                     PassthroughCopies.Copy copy = passthroughCopies.get(id);
                     return (known != null && known.verdict().up() && !keptOut.contains(id))
                             || (copy != null && copy.status() == BackendVerdict.Status.UP);
@@ -200,7 +200,7 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
             if (ended != null) {
                 SiteDrain.openPorts(stages, ended.site());
             }
-            awaitNewPlan();
+            planDrains();
         }
         return was;
     }
@@ -231,6 +231,27 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
         return gone;
     }
 
+    /**
+     * Has the changed drains planned, and waits for that for at most two seconds. On a large node the next query waits
+     * instead.
+     */
+    private void planDrains() {
+        if (!stages.services().isLarge()) {
+            awaitNewPlan();
+            return;
+        }
+        stages.planned().expectNext();
+        Thread.startVirtualThread(this::awaitNewPlan);
+    }
+
+    /** Writes the proxies' files that carry the changed drains, unless the node is large. Blocks. */
+    public void renderDrains() {
+        if (!stages.services().isLarge()
+                && stages.settings().templates().stream().anyMatch(new ChangeOutcomes(stages)::carriesDrains)) {
+            render(false);
+        }
+    }
+
     /** Waits for a new plan, so that the operator's next query shows the change. */
     void awaitNewPlan() {
         // The proxies and the peers get the change at once. Only the operator waits for the routing, which may be busy.
@@ -238,12 +259,8 @@ public record OperatorCommandExecutor(Stages stages, Consumer<Boolean> reloadReg
         stages.peers().publishSoon();
         stages.discovery().decideNow();
         stages.peers().publishSoon();
-        long outdated = stages.planned().begun();
+        stages.planned().expectNext();
         stages.planner().replan();
-        try {
-            stages.planned().await(change -> change.plan().sequence() > outdated, MAX_PLANNING);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        stages.planned().awaitExpected();
     }
 }

@@ -47,8 +47,8 @@ public final class OverviewStage implements Stage {
     private final PeriodicWorker worker;
     private final AtomicBoolean requested = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
-    // These four are guarded by this object's lock.
-    private @Nullable NodeStateWithOverview last;
+    // These four are written under this object's lock.
+    private volatile @Nullable NodeStateWithOverview last;
     private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
     private RedeployGraceTimers updates = RedeployGraceTimers.NONE;
@@ -80,6 +80,11 @@ public final class OverviewStage implements Stage {
         return published.get();
     }
 
+    /** Returns the state that was judged last, with its overview. Never blocks. */
+    Optional<NodeStateWithOverview> lastJudged() {
+        return Optional.ofNullable(last);
+    }
+
     /** Has the node judged in a moment. Never blocks. */
     public void judgeSoon() {
         if (!requested.getAndSet(true)) {
@@ -105,12 +110,14 @@ public final class OverviewStage implements Stage {
     public NodeStateWithOverview judge() {
         long before = begun.get();
         synchronized (this) {
-            if (last == null || lastNumber <= before) {
+            NodeStateWithOverview judged = last;
+            if (judged == null || lastNumber <= before) {
                 long number = begun.incrementAndGet();
-                last = judgeNow();
+                judged = judgeNow();
+                last = judged;
                 lastNumber = number;
             }
-            return last;
+            return judged;
         }
     }
 

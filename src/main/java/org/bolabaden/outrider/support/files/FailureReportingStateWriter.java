@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.support.files;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -11,7 +12,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 public final class FailureReportingStateWriter {
     private final EventSink events;
     private final String consequence;
-    private volatile boolean behind;
+    private volatile Optional<String> fault = Optional.empty();
 
     /** The action that writes the state file. */
     public interface Writing {
@@ -36,23 +37,29 @@ public final class FailureReportingStateWriter {
     public boolean write(Writing writing) {
         try {
             writing.write();
-            if (behind) {
+            if (isBehind()) {
                 events.emit(Event.info("state_written")
                         .reason("the state file is writable again" + " (resolved: " + consequence + ")"));
             }
-            behind = false;
+            fault = Optional.empty();
         } catch (IOException failed) {
-            if (!behind) {
+            String why = FileErrorMessages.describe(failed);
+            if (!isBehind()) {
                 events.emit(Event.warn("state_not_written")
-                        .reason(failed + "; Outrider keeps running without saving this state: " + consequence));
+                        .reason(why + "; Outrider keeps running without saving this state: " + consequence));
             }
-            behind = true;
+            fault = Optional.of(why);
         }
-        return !behind;
+        return !isBehind();
     }
 
     /** Returns true if the last write failed. */
     public boolean isBehind() {
-        return behind;
+        return fault.isPresent();
+    }
+
+    /** Returns why the last write failed; empty if it worked. */
+    public Optional<String> fault() {
+        return fault;
     }
 }

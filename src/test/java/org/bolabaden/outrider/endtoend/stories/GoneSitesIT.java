@@ -145,7 +145,8 @@ class GoneSitesIT {
         assertThat(other.outrider().run("forget", "blog.example.org").text())
                 .contains("these can be forgotten: shop.example.org");
 
-        assertThat(other.outrider().run("forget", "shop.example.org").text()).contains("is forgotten on all nodes");
+        assertThat(other.outrider().run("forget", "shop.example.org").text())
+                .contains("is forgotten until", "in force on ", "saved for a restart");
 
         for (FleetNode node : List.of(owner, other)) {
             eventually(() -> assertThat(Reports.headline(node)).isEqualTo("All is well"));

@@ -173,6 +173,54 @@ class DrainManagerTest {
         assertThat(manager().inForce().all()).hasSize(1);
     }
 
+    /** Returns a peer that has a copy of a drain of this node, and has not answered since the start. */
+    private Other withCopyOfADrain() throws DrainRefusedException {
+        Other other = new Other();
+        other.copies = new Drains(List.of(manager().add(NODE1, HALF_AN_HOUR, bothUp())));
+        other.heard = false;
+        return other;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"drains\": [{\"tar", "", "\0\0\0\0"})
+    void aNodeWithADamagedFileTakesItsDrainsBackFromAPeerAndSavesThem(String damaged) throws Exception {
+        Other other = withCopyOfADrain();
+        Files.writeString(state.resolve("drains.json"), damaged);
+
+        DrainManager manager = manager(other);
+
+        assertThat(manager.inForce()).isEqualTo(other.copies);
+        assertThat(manager.shared().copies().wanted()).isTrue();
+        other.heard = true;
+        manager.settle(now);
+        assertThat(manager.shared().copies().wanted()).isFalse();
+        assertThat(manager().inForce()).isEqualTo(other.copies);
+    }
+
+    @Test
+    void aCopyBringsNoDrainBackThatWasEndedDuringTheRecovery() throws Exception {
+        Other other = withCopyOfADrain();
+        Files.delete(state.resolve("drains.json"));
+        DrainManager manager = manager(other);
+        LocalDrains atThePeer = manager.shared();
+
+        assertThat(manager.remove(NODE1)).isTrue();
+
+        assertThat(manager.settle(now).all()).isEmpty();
+        assertThat(manager.shared().receivedAt(now, atThePeer).drains().all()).isEmpty();
+        other.heard = true;
+        assertThat(manager.settle(now).all()).isEmpty();
+        assertThat(manager.own()).isEqualTo(LocalDrains.NONE);
+    }
+
+    @Test
+    void aNodeWithAnIntactFileIgnoresAnOldCopy() throws Exception {
+        Other other = withCopyOfADrain();
+        manager().remove(NODE1);
+
+        assertThat(manager(other).settle(now).all()).isEmpty();
+    }
+
     @Test
     void aDiskThatRefusesIsToldOnceAndTheDrainIsInForceAllTheSame() throws IOException, DrainRefusedException {
         Path noDirectory = Files.writeString(state.resolve("file"), "");
@@ -186,6 +234,8 @@ class DrainManagerTest {
         assertThat(events)
                 .extracting(Event::name)
                 .containsExactly("state_not_written", "drain_started", "drain_started");
+        assertThat(events.getFirst().reason().orElseThrow()).doesNotContain("Exception");
+        assertThat(manager.unsaved()).isPresent();
     }
 
     @Test
@@ -211,6 +261,18 @@ class DrainManagerTest {
     private static final class Other implements PeerDrainSupplier {
         private LocalDrains said = LocalDrains.NONE;
         private boolean known = true;
+        private Drains copies = Drains.NONE;
+        private boolean heard = true;
+
+        @Override
+        public Drains copies() {
+            return copies;
+        }
+
+        @Override
+        public boolean areAllHeard() {
+            return heard;
+        }
 
         @Override
         public Drains made() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
@@ -89,6 +90,11 @@ public final class RoutingStateStore {
                             + " nodes answer"));
             return SavedContainersFile.NONE;
         }
+    }
+
+    /** Returns why the gone and forgotten names are not on the disk. Any thread may call it. */
+    public Optional<String> goneUnsaved() {
+        return gone.fault();
     }
 
     public SavedRouting last() {

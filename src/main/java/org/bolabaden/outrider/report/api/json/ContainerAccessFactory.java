@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -34,11 +35,11 @@ final class ContainerAccessFactory {
 
     private record HostFaults(Optional<ContainerAccess.Fault> unbound, List<Cause> causes) {}
 
-    ContainerAccessFactory(Stages stages) {
+    ContainerAccessFactory(Stages stages, Supplier<Overview> overview) {
         this(
                 stages.settings().haproxy().tcpBind(),
                 ContainerAccessFactory::docker0,
-                () -> stages.overview().causes());
+                () -> overview.get().causes());
     }
 
     ContainerAccessFactory(

@@ -200,7 +200,7 @@ public final class DiscoveredRoutesJson {
     }
 
     private static List<Port> ports(Stages stages) {
-        ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
+        ContainerAccessFactory accesses = new ContainerAccessFactory(stages, stages::overview);
         return stages.plan().services().values().stream()
                 .map(ServicePlan::service)
                 .flatMap(service -> accesses.of(service).stream()

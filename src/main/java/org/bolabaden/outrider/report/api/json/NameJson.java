@@ -16,6 +16,7 @@ import org.bolabaden.outrider.report.overview.RequestPathTracer;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.report.stages.NodeStateWithOverview;
+import org.bolabaden.outrider.report.stages.ServiceOverview;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
@@ -63,19 +64,20 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      */
     public static NameJson of(String requested, Stages stages) throws InterruptedException {
         String typed = hostOf(requested);
-        NodeStateWithOverview judged = stages.overviewStage().judge();
+
         Optional<PassthroughService> passthrough = ServiceLookup.passthrough(requested, stages);
         if (passthrough.isPresent()) {
             return of(
                     passthrough.get().copies().name().host(),
                     Optional.of(RequestPathDestination.of(passthrough.get())),
-                    judged,
+                    stages.overviewStage().judge(),
                     stages);
         }
         ServicePlan plan;
         try {
             plan = ServiceLookup.find(requested, stages);
         } catch (NotFoundException noService) {
+            NodeStateWithOverview judged = stages.overviewStage().judge();
             RequestPathTracer tracer =
                     new RequestPathTracer(judged.state(), judged.overview(), typed, Optional.empty());
             if (!tracer.isKnown()) {
@@ -94,6 +96,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
                                         ServiceHostNameIndex.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
+        NodeStateWithOverview judged = ServiceOverview.of(plan, stages);
         return of(host, Optional.of(RequestPathDestination.of(plan, judged.state())), judged, stages);
     }
 

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.stages.ServiceOverview;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Traffic;
 
@@ -64,7 +65,36 @@ public final class ServiceJson {
             Optional<Traffic> traffic,
             Optional<ContainerAccess> fromContainers,
             Optional<Actions> actions,
-            Optional<String> single) {}
+            Optional<String> single) {
+
+        /** Returns a copy without the backends that are healthy and have their whole share of the clients. */
+        public Service withoutHealthyBackends() {
+            List<Backend> notable = backends.stream()
+                    .filter(backend -> !backend.up()
+                            || backend.failing().isPresent()
+                            || backend.share().isPresent())
+                    .toList();
+            return new Service(
+                    name,
+                    section,
+                    aliases,
+                    port,
+                    balance,
+                    healthy,
+                    total,
+                    panic,
+                    muted,
+                    serving,
+                    notable,
+                    primary,
+                    failovers,
+                    discovered,
+                    traffic,
+                    fromContainers,
+                    actions,
+                    single);
+        }
+    }
 
     /**
      * What Outrider does to a backend of a hand-written haproxy.cfg.
@@ -205,7 +235,7 @@ public final class ServiceJson {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         BackendsReceivingTraffic proxies = stages.proxies();
         var all = stages.plan();
-        ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
+        ContainerAccessFactory accesses = new ContainerAccessFactory(stages, stages::overview);
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return Stream.concat(
                         all.services().values().stream()
@@ -220,13 +250,18 @@ public final class ServiceJson {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passthrough(name, stages)
                 .map(passthrough -> PassthroughServiceJson.of(passthrough, details))
-                .orElseGet(() -> service(
-                        ServiceLookup.find(name, stages),
-                        stages.health().snapshot(),
-                        stages.proxies(),
-                        stages,
-                        new ContainerAccessFactory(stages),
-                        details));
+                .orElseGet(() -> {
+                    ServicePlan plan = ServiceLookup.find(name, stages);
+                    return service(
+                            plan,
+                            stages.health().snapshot(plan.service().backends()),
+                            stages.proxies(),
+                            stages,
+                            new ContainerAccessFactory(
+                                    stages,
+                                    () -> ServiceOverview.of(plan, stages).overview()),
+                            details);
+                });
     }
 
     private static Service service(

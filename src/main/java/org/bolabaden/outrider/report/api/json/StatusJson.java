@@ -114,6 +114,16 @@ public final class StatusJson {
      */
     public record Reloaded(String status, RegistryStatus registry, List<Output> outputs) {}
 
+    /**
+     * The part of the {@link Status} that costs the same with any number of services.
+     *
+     * @param haproxy without {@code steered}
+     */
+    public record NodeStatus(
+            RegistryStatus registry,
+            HaproxyStatus haproxy,
+            @JsonProperty("isolation") Optional<SuspectedPartition> isolation) {}
+
     public record Counts(int total, int healthy) {}
 
     /**
@@ -201,7 +211,20 @@ public final class StatusJson {
                 outputs(stages.outputs().statuses()));
     }
 
+    public static NodeStatus node(Stages stages) {
+        return new NodeStatus(
+                registry(stages),
+                haproxy(stages, Optional.empty()),
+                stages.health().isolation());
+    }
+
     static HaproxyStatus haproxy(Stages stages) {
+        return haproxy(
+                stages,
+                stages.haproxy().map(stage -> stage.managed().backends()).filter(managed -> !managed.isEmpty()));
+    }
+
+    private static HaproxyStatus haproxy(Stages stages, Optional<Map<String, String>> steered) {
         Optional<ActualState> actual = stages.actual();
         NodeSettings.Haproxy settings = stages.settings().haproxy();
         return new HaproxyStatus(
@@ -209,7 +232,7 @@ public final class StatusJson {
                 actual.isPresent(),
                 actual.map(running -> running.worker().pid()),
                 actual.map(running -> running.worker().version()),
-                stages.haproxy().map(stage -> stage.managed().backends()).filter(managed -> !managed.isEmpty()),
+                steered,
                 settings.socket().filter(_ -> settings.followed()),
                 settings.observed() ? Optional.of(true) : Optional.empty());
     }

@@ -90,15 +90,18 @@ public final class MissingKeyWarnings {
                 .flatMap(service -> service.backends().stream())
                 .filter(backend -> backend.url().isEmpty())
                 .toList();
+        String own = stem(self.value());
         boolean amongThem = listed.stream()
                 .anyMatch(backend -> backend.local()
                         && !LoopbackHostMatcher.has(backend.address().host()));
         return listed.stream()
                 .filter(backend -> !backend.local())
                 .map(backend -> backend.node().value())
+                .filter(host -> amongThem
+                        || (host.regionMatches(true, 0, own, 0, own.length())
+                                && !HostName.isAddress(host)
+                                && stem(host).equals(own)))
                 .filter(host -> !LoopbackHostMatcher.has(host))
-                .filter(host ->
-                        amongThem || (!HostName.isAddress(host) && stem(host).equals(stem(self.value()))))
                 .distinct()
                 .toList();
     }
