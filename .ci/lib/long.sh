@@ -6,7 +6,7 @@
 # What becomes of the steps that have passed: "resume" skips them, "again" runs them, and "left" runs nothing.
 progress=resume
 
-LONG_PARTS=(simulate fuzz import mutation versions reproducible acceptance chaos oracle breadth stories damage docker)
+LONG_PARTS=(simulate fuzz import mutation versions reproducible dashboards acceptance chaos oracle breadth stories damage docker)
 
 # Prints the classes of a part, with commas. They are found by name and package, so a new long test needs no entry.
 classes_of() { # PART
@@ -68,7 +68,7 @@ prepare_long() { # STEP...
     local part needs=classes
     for part; do
         case $part in
-            simulate | fuzz | import | mutation | reproducible) ;;
+            simulate | fuzz | import | mutation | reproducible | dashboards) ;;
             versions) needs=${needs/classes/package} ;;
             *) needs=stories ;;
         esac
@@ -96,7 +96,7 @@ run_long() { # STEP
                 -Doutrider.import.seed="${IMPORT_SEED:-1}"
             grep -h ' set-ups.*EASIER' target/verify-import.log || true
             ;;
-        mutation | reproducible) stage "$1" ".ci/$1" ;;
+        mutation | reproducible | dashboards) stage "$1" ".ci/$1" ;;
         versions)
             stage versions .ci/versions
             readarray -t -O ${#summary[@]} summary < <(grep '^versions: left out' target/verify-versions.log)

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [simulate, fuzz, import, mutation, versions, reproducible, acceptance, chaos, oracle, breadth, stories, damage, docker]
+        part: [simulate, fuzz, import, mutation, versions, reproducible, dashboards, acceptance, chaos, oracle, breadth, stories, damage, docker]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     # The tests are written for Debian 12 and its packages. They make network namespaces and mounts, and run containers.
@@ -41,12 +41,18 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      - uses: actions/setup-go@v6  # for .ci/log-shipper
-        if: matrix.part == 'stories'
+      - uses: actions/setup-go@v6  # for .ci/log-shipper and .ci/dashboard-tools
+        if: matrix.part == 'stories' || matrix.part == 'dashboards'
         with:
           go-version: "1.27"
           check-latest: true
           cache: false
+      - uses: actions/setup-node@v6
+        if: matrix.part == 'dashboards'
+        with:
+          node-version: "26"
+          check-latest: true
+          package-manager-cache: false
       - run: ./verify --long ${{ matrix.part }}
         env:
           HOME: /root  # the scripts fill the cache below HOME, and Java looks below root's own directory

@@ -1,0 +1,5 @@
+module outrider/dashboard-checks
+
+go 1.27
+
+require github.com/grafana/grafana-foundation-sdk/go v0.0.22
