@@ -213,8 +213,8 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
     /**
      * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
      */
-    public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
-        observe(new SentinelObservationMessage(service, new SentinelObservation.Noted(at, kind, detail)));
+    public void noted(ServiceName service, Failover.Kind kind, Instant at, String backend, String detail) {
+        observe(new SentinelObservationMessage(service, new SentinelObservation.Noted(at, kind, backend, detail)));
     }
 
     /** Returns the primary in force for each service that has one. */

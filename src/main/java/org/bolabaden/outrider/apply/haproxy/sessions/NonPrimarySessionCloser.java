@@ -130,8 +130,8 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
         changes.forEach(change -> {
             events.emit(switchEvent(change));
             change.to()
-                    .ifPresent(
-                            server -> listener.noted(change.service(), Failover.Kind.APPLIED, clock.instant(), server));
+                    .ifPresent(server ->
+                            listener.noted(change.service(), Failover.Kind.APPLIED, clock.instant(), server, server));
         });
     }
 
@@ -238,6 +238,7 @@ public final class NonPrimarySessionCloser implements PrimaryFailoverListener, S
                         done.service(),
                         Failover.Kind.SESSIONS_CUT,
                         clock.instant(),
+                        done.endpoint(),
                         done.inCurrent() + " sessions to " + done.endpoint() + ", and " + done.inOld()
                                 + " in old workers");
             }

@@ -11,6 +11,6 @@ import org.bolabaden.outrider.health.sentinel.decision.Failover;
  */
 @FunctionalInterface
 public interface PrimarySwitchListener {
-    /** Records a step of the service's failover, with a detail for operators. */
-    void noted(ServiceName service, Failover.Kind kind, Instant at, String detail);
+    /** Records a step of the service's failover, with the backend that it concerns and a detail for operators. */
+    void noted(ServiceName service, Failover.Kind kind, Instant at, String backend, String detail);
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
 import org.bolabaden.outrider.health.sentinel.replies.Epoch;
@@ -26,6 +27,8 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     // A sign of a failover this long after a new primary was put in use is recorded as a new failover, although
     // Sentinel's own failover-timeout is 3 minutes by default.
     private static final Duration SETTLED = Duration.ofSeconds(5);
+
+    private static final Set<Kind> FIRST_SIGNS = Set.of(Kind.SDOWN, Kind.ODOWN, Kind.ELECTED);
 
     public FailoverHistory {
         past = List.copyOf(past);
@@ -60,9 +63,22 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                         : this;
             case SentinelObservation.Answered answered ->
                 answered.role() instanceof RedisRole.Master ? promoted(answered) : this;
-            case SentinelObservation.Noted noted -> step(noted.kind(), noted.at(), noted.detail());
+            case SentinelObservation.Noted noted -> noted(noted, tracked);
             case SentinelObservation.Viewed _, SentinelObservation.Lost _, SentinelObservation.Ticked _ -> this;
         };
+    }
+
+    /**
+     * HAProxy cuts the sessions of a dead primary before a Sentinel misses it. That is no step of the failover which
+     * made that server the primary.
+     */
+    private FailoverHistory noted(SentinelObservation.Noted noted, TrackedService tracked) {
+        boolean ofTheNewPrimary = current.flatMap(Failover::to)
+                .map(tracked.listed()::get)
+                .filter(to -> to.endpoint().toString().equals(noted.backend()))
+                .isPresent();
+        boolean belongs = noted.kind() == Kind.SESSIONS_CUT ? !ofTheNewPrimary : ofTheNewPrimary;
+        return belongs ? step(noted.kind(), noted.at(), noted.detail()) : this;
     }
 
     private FailoverHistory heard(
@@ -185,7 +201,12 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     }
 
     private FailoverHistory step(Kind kind, Instant at, String detail) {
-        return changed(failover -> failover.with(kind, at, detail));
+        return changed(failover -> isOfALaterAttempt(kind, failover) ? failover : failover.with(kind, at, detail));
+    }
+
+    private static boolean isOfALaterAttempt(Kind kind, Failover failover) {
+        return failover.at(Kind.ABANDONED).isPresent()
+                || (FIRST_SIGNS.contains(kind) && failover.at(Kind.CONFIRMED).isPresent());
     }
 
     private FailoverHistory changed(UnaryOperator<Failover> change) {

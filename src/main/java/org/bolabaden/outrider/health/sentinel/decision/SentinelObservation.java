@@ -61,9 +61,10 @@ public sealed interface SentinelObservation {
     /**
      * A step of a failover that the tracker cannot see itself, such as HAProxy cutting sessions.
      *
+     * @param backend the backend that it concerns, as the registry names it
      * @param detail a note for operators
      */
-    record Noted(Instant at, Failover.Kind kind, String detail) implements SentinelObservation {}
+    record Noted(Instant at, Failover.Kind kind, String backend, String detail) implements SentinelObservation {}
 
     /** An observation that only tells the tracker that time has passed. */
     record Ticked(Instant at) implements SentinelObservation {}

@@ -49,7 +49,7 @@ final class SwitchedHaproxy implements AutoCloseable {
                                 : Optional.empty()),
                 Optional.empty(),
                 this::told,
-                (service, kind, at, detail) -> {},
+                (service, kind, at, backend, detail) -> {},
                 Clock.systemUTC(),
                 Ticker.SYSTEM);
         ReconcileMetricsListener listener = new ReconcileMetricsListener() {

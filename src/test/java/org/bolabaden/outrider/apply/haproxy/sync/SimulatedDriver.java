@@ -83,7 +83,7 @@ public final class SimulatedDriver {
                 MasterSockets.only(Optional.of(master)),
                 Optional.empty(),
                 around.events(),
-                (service, kind, at, detail) -> {},
+                (service, kind, at, backend, detail) -> {},
                 around.clock(),
                 ticker);
         reconcileLoop = new HaproxyReconcileLoop(

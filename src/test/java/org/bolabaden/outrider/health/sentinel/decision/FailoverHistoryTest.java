@@ -75,11 +75,46 @@ class FailoverHistoryTest {
     @Test
     void whatIsDoneAboutItIsNoted() {
         FailoverFixture scene = failedOver();
-        scene.then(new SentinelObservation.Noted(scene.now(), APPLIED, ""))
-                .then(new SentinelObservation.Noted(scene.now(), SESSIONS_CUT, "3 sessions"));
+        scene.then(new SentinelObservation.Noted(scene.now(), APPLIED, NEW.toString(), ""))
+                .then(new SentinelObservation.Noted(scene.now(), SESSIONS_CUT, OLD.toString(), "3 sessions"));
 
         assertThat(last(scene).at(APPLIED)).contains(scene.now());
         assertThat(last(scene).at(SESSIONS_CUT)).contains(scene.now());
+    }
+
+    @Test
+    void theDeathOfTheNewPrimaryAddsNoStepToTheFailoverThatChoseIt() {
+        FailoverFixture scene = failedOver().after(18);
+        Failover before = last(scene);
+
+        scene.then(new SentinelObservation.Noted(scene.now(), SESSIONS_CUT, NEW.toString(), "3 sessions"));
+
+        assertThat(last(scene)).isEqualTo(before);
+    }
+
+    @Test
+    void aFailoverByCommandGetsNoSignOfTheNextOne() {
+        FailoverFixture scene =
+                FailoverFixture.calm().after(60).votedFor(NEW, 2).all(NEW, 2);
+        Failover before = last(scene);
+
+        down(scene.after(3));
+
+        assertThat(before.at(CONFIRMED)).isPresent();
+        assertThat(scene.follower().history().all()).contains(before);
+    }
+
+    @Test
+    void aFailoverThatWasGivenUpGetsNoFurtherStep() {
+        FailoverFixture scene = down(FailoverFixture.calm().after(60))
+                .tries(1, 2)
+                .selects(1, NEW)
+                .aborts(1);
+
+        scene.after(20).master(NEW);
+
+        assertThat(scene.follower().history().all().getFirst().steps().getLast().kind())
+                .isEqualTo(ABANDONED);
     }
 
     @Test
