@@ -336,12 +336,14 @@ final class NodeFaultDiagnoser {
         String name = about.node().map(phrases::node).orElse(target);
         List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
+        boolean silent = input.nodes().stream()
+                .anyMatch(node -> about.node().equals(Optional.of(node.name())) && node.contact() == Contact.SILENT);
         boolean broken = drain.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE);
         return new Cause(
                 CauseKind.DRAIN,
                 target + " by " + drain.by(),
                 broken ? Condition.TROUBLE : Condition.PLANNED,
-                name + " is drained" + (stopped ? " and stopped" : ""),
+                name + " is drained" + (stopped ? " and stopped" : silent ? " and does not answer" : ""),
                 drain.reason().orElse(""),
                 "",
                 broken

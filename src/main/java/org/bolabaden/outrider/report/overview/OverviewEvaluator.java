@@ -193,8 +193,7 @@ final class OverviewEvaluator {
                 || input.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
             return cause;
         }
-        return cause.worded(
-                cause.effect(),
-                cause.why() + ". " + (observation.result().fails() ? observation.account() : observation.passes()));
+        String path = observation.result().fails() ? observation.account() : observation.passes();
+        return cause.worded(cause.effect(), cause.why().isEmpty() ? path : cause.why() + ". " + path);
     }
 }

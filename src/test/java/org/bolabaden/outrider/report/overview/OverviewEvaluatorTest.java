@@ -26,6 +26,7 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.plan.Situation;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -88,6 +89,17 @@ class OverviewEvaluatorTest {
         assertThat(overview.condition()).isEqualTo(expected);
         assertThat(overview.services()).containsEntry("site", expected);
         assertThat(overview.isOk()).isEqualTo(ok);
+    }
+
+    @Test
+    void theCauseOfASiteWithoutBackendsBeginsWithItsRequestPath() {
+        ServicePlan site = PLAN.services().get(BACKEND.id().service());
+        ServicePlan empty = new ServicePlan(site.service(), List.of(), Optional.empty(), Map.of(), false);
+
+        Overview overview =
+                judge(state(new Plan(1, Map.of(BACKEND.id().service(), empty)), way("site", Result.PENDING)));
+
+        assertThat(overview.causes()).extracting(Cause::why).containsExactly("Requests go to birch:80");
     }
 
     @Test
