@@ -15,6 +15,9 @@ public record ContainerState(Kind kind, String container, String description) {
     /** How the words end for a container that a clean-up has removed. */
     public static final String PRUNED = " was removed by a prune";
 
+    /** The field by which {@link ContainerTransitionTracker} marks a container that was killed, and not by Docker. */
+    static final String KILLED_BY_OTHERS = "KilledByOthers";
+
     private static final Set<String> LISTED_AS_RUNNING = Set.of("", "running", "paused", "restarting", "stopping");
     private static final Pattern EXIT_CODE = Pattern.compile("\\((-?[0-9]{1,10})\\)");
     /**
@@ -89,7 +92,7 @@ public record ContainerState(Kind kind, String container, String description) {
             return ofRunning(listed, name, says);
         }
         String description = says + (state.equals("created") ? NEVER_STARTED : " exited") + end;
-        if (memory || !error.isEmpty() || !(stopped || STOPPED_CODES.contains(code))) {
+        if (memory || listed.has(KILLED_BY_OTHERS) || !error.isEmpty() || !(stopped || STOPPED_CODES.contains(code))) {
             return new ContainerState(Kind.CRASHED, name, description);
         }
         boolean onDemand = container.label("sablier.enable").orElse("").equalsIgnoreCase("true");

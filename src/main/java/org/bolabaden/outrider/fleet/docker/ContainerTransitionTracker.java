@@ -30,9 +30,12 @@ final class ContainerTransitionTracker {
     /** How long Docker's list may lag behind its events. */
     private static final Duration LAG = Duration.ofSeconds(5);
 
+    private static final int SIGKILL_CODE = 137;
+
     private final Map<String, ContainerInTransition> transitions = new TreeMap<>();
     private final Map<String, Exit> unlistedExits = new HashMap<>();
     private final Set<String> stoppedOnPurpose = new HashSet<>();
+    private final Set<String> killedByOthers = new HashSet<>();
     private Map<String, Running> running = new HashMap<>();
     private boolean listedBefore;
 
@@ -78,18 +81,20 @@ final class ContainerTransitionTracker {
                 .ifPresent(one -> transitions.put(name, one.transition(Kind.STOPPING, now)));
     }
 
-    /** Records the container's end. Returns true if the last list has it as running. */
+    /** Records the container's end. Returns true if the last list has it as running, or lacks that it was killed. */
     boolean died(String name, int code, Instant now) {
         Running was = running.get(name);
         if (was != null) {
             unlistedExits.put(name, new Exit(was.id(), code, now));
         }
-        return was != null;
+        boolean killed = code == SIGKILL_CODE && !stoppedOnPurpose.contains(name) && killedByOthers.add(name);
+        return was != null || killed;
     }
 
     /** Records the container's start. Returns true if the last list does not have it as running. */
     boolean started(String name) {
         unlistedExits.remove(name);
+        killedByOthers.remove(name);
         stoppedOnPurpose.remove(name);
         if (is(name, Kind.STOPPING)) {
             transitions.remove(name);
@@ -100,7 +105,8 @@ final class ContainerTransitionTracker {
 
     /**
      * Writes the ends that events have told into the list. Docker 20.10 sends {@code die} while it still lists the
-     * container as running.
+     * container as running. Only the lack of a {@code kill} event tells {@code kill -9} from {@code docker kill};
+     * Podman's events do not.
      */
     void correct(JsonNode list, Instant now) {
         Map<String, Exit> reported = Map.copyOf(unlistedExits);
@@ -116,6 +122,12 @@ final class ContainerTransitionTracker {
                 entry.put("State", "exited").put("Status", "Exited (" + exit.code() + ")");
                 unlistedExits.put(name, exit);
             }
+            if (killedByOthers.contains(name)
+                    && !listed.has(PodmanListAdapter.PODMAN)
+                    && ContainerState.exitCode(listed).equals(Integer.toString(SIGKILL_CODE))
+                    && listed instanceof ObjectNode entry) {
+                entry.put(ContainerState.KILLED_BY_OTHERS, true);
+            }
         }
     }
 
@@ -128,8 +140,9 @@ final class ContainerTransitionTracker {
         list.valueStream()
                 .filter(ContainerState::isRunning)
                 .forEach(one -> running.put(ContainerListParser.name(one), Running.of(one)));
-        stoppedOnPurpose.retainAll(
-                list.valueStream().map(ContainerListParser::name).collect(Collectors.toSet()));
+        Set<String> names = list.valueStream().map(ContainerListParser::name).collect(Collectors.toSet());
+        stoppedOnPurpose.retainAll(names);
+        killedByOthers.retainAll(names);
         List.copyOf(transitions.keySet()).forEach(name -> update(name, now));
         running.forEach((name, one) -> {
             Running was = before.get(name);

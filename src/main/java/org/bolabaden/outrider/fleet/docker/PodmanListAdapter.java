@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * also shows its environment.
  */
 final class PodmanListAdapter {
+    /** The field that marks each container of Podman's list. */
+    static final String PODMAN = "Podman";
+
     private PodmanListAdapter() {}
 
     /**
@@ -29,6 +32,9 @@ final class PodmanListAdapter {
                 ? inOwnNamespace(namespaces.get())
                 : Set.of();
         for (JsonNode one : list) {
+            if (one instanceof ObjectNode container) {
+                container.put(PODMAN, true);
+            }
             if (one instanceof ObjectNode container
                     && !one.hasNonNull("HostConfig")
                     && (networks(one).has("host")

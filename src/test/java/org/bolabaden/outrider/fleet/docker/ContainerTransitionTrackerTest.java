@@ -64,6 +64,17 @@ class ContainerTransitionTrackerTest {
     }
 
     @Test
+    void aKillIsACrashOnlyIfDockerHasNotSentIt() throws IOException {
+        changes.died("web", 137, NOW);
+        assertThat(list("exited", "Exited (137)")).isEqualTo(ContainerState.Kind.CRASHED);
+
+        changes.started("web");
+        changes.signalled("web", NOW);
+        changes.died("web", 137, NOW);
+        assertThat(list("exited", "Exited (137)")).isEqualTo(ContainerState.Kind.STOPPED);
+    }
+
+    @Test
     void anErrorCodeIsACrashOnlyWithoutASignalToStop() throws IOException {
         changes.signalled("web", NOW);
         assertThat(list("exited", "Exited (1)")).isEqualTo(ContainerState.Kind.STOPPED);
