@@ -4,17 +4,18 @@
 // fetch is repeated a moment later, because a plan follows its verdict by some milliseconds. Reports from other nodes cause no event, so
 // everything is also fetched every ten seconds, and the overall verdict every two.
 import * as certificates from "./certificates.js";
-import { markUnseen } from "./condition.js";
+import { markAllUnseen, markUnseen } from "./condition.js";
 import { attribute, text } from "./dom.js";
 import * as details from "./details.js";
 import * as drains from "./drains.js";
 import * as events from "./events.js";
 import * as files from "./files.js";
+import { current, outdated, refresher } from "./freshness.js";
+import * as incidents from "./incidents.js";
 import * as matrix from "./matrix.js";
 import { learn, learnLabels, short } from "./names.js";
 import * as nodes from "./nodes.js";
 import * as observed from "./observed.js";
-import * as past from "./past.js";
 import * as primaries from "./primaries.js";
 import { ask, follow, Refusal } from "./sidecar.js";
 import * as summary from "./summary.js";
@@ -29,13 +30,21 @@ const LOGIN = new Set([401, 429]);
 // If more services than this are wanted, all services are fetched.
 const NAMED = 20;
 
-const known = { page: null, drains: [], peers: [], lastSeen: null };
+const parts = (selector) => [...document.querySelectorAll(selector)];
+// The parts that api/v1/page fills, and those that also have drains and peers.
+const OF_PAGE = parts("#services, #files");
+const OF_FLEET = parts("#nodes, #drains, .sheet");
+const ALL_PARTS = [...OF_PAGE, ...OF_FLEET, ...parts("#observed, #incidents, #primaries, #certificates, #events")];
+
+// "away" is the headline while the sidecar cannot be read.
+const known = { page: null, drains: [], peers: [], lastSeen: null, away: null };
 const open = (about) => details.open(known, about);
 let wanted = new Set();
 let all = false;
 let timer = 0;
 let due = Infinity;
 let fetching = false;
+let watching = false;
 
 /** Schedules a fetch of one service, or of everything if the service is null. */
 function want(service, delay = SOON_MS) {
@@ -58,15 +67,14 @@ async function fetchWanted() {
     return;
   }
   fetching = true;
-  const names = all || wanted.size > NAMED ? [] : [...wanted];
+  const names = all || known.away || wanted.size > NAMED ? [] : [...wanted];
   wanted = new Set();
   all = false;
   try {
     const query = names.map((name) => `service=${encodeURIComponent(name)}`).join("&");
     take(await ask(query ? `api/v1/page?${query}` : "api/v1/page"), names);
-    here();
   } catch (failed) {
-    away(failed instanceof Refusal && LOGIN.has(failed.status));
+    away(failed);
   } finally {
     fetching = false;
   }
@@ -90,8 +98,13 @@ function take(page, names) {
   learn(page.nodes);
   learnLabels(page.services);
   events.nameSource(page.haproxy.followed);
+  const back = known.away !== null;
+  here();
+  summary.render(page);
   show();
+  primaries.refresh(page, back ? [] : names);
   if (first) details.resume(known);
+  if (back) fetchFurther(true);
 }
 
 function show() {
@@ -101,11 +114,9 @@ function show() {
   document.getElementById("observed").hidden = !page.haproxy.observed;
   document.getElementById("of-containers").hidden = !page.services.some((service) => service.discovered);
   if (page.haproxy.followed) text(document.getElementById("none"), "No backend of HAProxy is known yet.");
-  summary.render(page);
   nodes.render(known, open);
   matrix.render(known);
   files.render(page, events.remembered());
-  primaries.render(page);
   drains.render(known, changed);
   details.refresh(known);
   text(document.getElementById("node"), page.node);
@@ -117,52 +128,71 @@ function changed() {
   fetchFurther();
 }
 
-/** Fetches drains, peers, incidents and certificates. The first paint does not wait for them. */
-async function fetchFurther() {
-  if (!known.page) return;
-  try {
-    let incidents;
-    [known.drains, known.peers, incidents] = await Promise.all(["drains", "peers", "incidents?limit=8"].map((path) => ask(`api/v1/${path}`)));
-    past.render(incidents);
-    show();
-    certificates.render(await ask("api/v1/certificates"));
-    if (known.page.haproxy.observed) await observed.refresh();
-  } catch {
-    // fetchWanted reports an unreachable sidecar. The next refresh tries again.
-  }
+const refreshFleet = refresher(OF_FLEET, () => Promise.all([ask("api/v1/drains"), ask("api/v1/peers")]), (fetched) => {
+  [known.drains, known.peers] = fetched;
+  show();
+});
+
+/** Fetches all that api/v1/page lacks. The first paint does not wait for it. @param missed true if events may have been missed */
+function fetchFurther(missed = false) {
+  if (!known.page || known.away) return;
+  refreshFleet();
+  incidents.refresh();
+  certificates.refresh();
+  refreshEvents(missed);
+  if (known.page.haproxy.observed) observed.refresh();
+}
+
+async function refreshEvents(missed) {
+  await events.refresh(missed);
+  if (known.page) files.render(known.page, events.remembered());
 }
 
 async function watchVerdict() {
-  if (!known.page || document.hidden) return;
-  const said = (overview) => overview && [overview.headline, ...overview.causes.map((cause) => cause.title)].join();
-  if (said(await ask("api/v1/overview").catch(() => null)) !== said(known.page.overview)) changed();
-  else if (known.drains.length > 0) fetchFurther();
+  if (!known.page || known.away || document.hidden || watching) return;
+  const said = ({ headline, causes }) => [headline, ...causes.map((cause) => cause.title)].join();
+  const seen = known.lastSeen;
+  watching = true;
+  try {
+    if (said(await ask("api/v1/overview")) !== said(known.page.overview)) changed();
+    else if (known.drains.length > 0) refreshFleet();
+  } catch (failed) {
+    if (known.lastSeen === seen) away(failed);
+  } finally {
+    watching = false;
+  }
+}
+
+function live(words, kind) {
+  text(document.getElementById("live"), words);
+  attribute(document.getElementById("live"), "data-kind", kind);
+  document.getElementById("away").hidden = known.away === null;
 }
 
 function here() {
   known.lastSeen = Date.now();
-  const live = document.getElementById("live");
-  text(live, "Live");
-  attribute(live, "data-kind", "good");
-  document.getElementById("away").hidden = true;
-  document.body.classList.remove("stale");
+  known.away = null;
+  live("Live", "good");
+  current(OF_PAGE);
 }
 
-/** Shows that a fetch failed, and schedules a retry. @param login true if the sidecar demands a login */
-function away(login) {
-  const banner = document.getElementById("away");
-  const since = known.lastSeen === null ? "" : ` Last seen at ${clock(known.lastSeen)}; the page shows that state.`;
-  text(banner, login
-    ? `The sidecar needs a login.${since} Reload this page, and enter any user name, and the token in api.read_token_file as the password.`
-    : `The sidecar does not answer.${since} If Outrider alone has stopped, the proxies go on; if its host is down, so are they. The page of another node tells which.`);
+/** Shows that the sidecar cannot be read, and schedules a retry. */
+function away(failed) {
+  const refused = failed instanceof Refusal;
+  const login = refused && LOGIN.has(failed.status);
   const node = short(known.page?.node ?? location.hostname);
-  summary.verdict("unknown", login ? "A login is needed" : `${node} does not answer`, node);
-  banner.hidden = false;
-  document.body.classList.toggle("stale", known.lastSeen !== null);
-  const live = document.getElementById("live");
-  text(live, login ? "No login" : "No answer");
-  attribute(live, "data-kind", "bad");
+  const since = known.lastSeen === null ? "" : ` Last seen at ${clock(known.lastSeen)}; what is grey is from then.`;
+  known.away = login ? "A login is needed" : `${node} does not answer`;
+  text(document.getElementById("away"), login
+    ? `The sidecar needs a login.${since} Reload this page, and enter any user name, and the token in api.read_token_file as the password.`
+    : `The sidecar does not answer${refused ? ` with its state: ${failed.message}` : ""}.${since} If Outrider alone has stopped, the proxies go on; if its host is down, so are they. The page of another node tells which.`);
+  summary.verdict("unknown", known.away, node);
+  live(login ? "No login" : "No answer", "bad");
   want(null, RETRY_MS);
+  outdated(ALL_PARTS);
+  if (!known.page) return;
+  markAllUnseen(known.page);
+  show();
 }
 
 function happened(event) {
@@ -171,32 +201,26 @@ function happened(event) {
   const service = event.service ?? null;
   want(service);
   setTimeout(() => want(service), AGAIN_MS);
-  if (/^(drain|certificate)/.test(event.event)) fetchFurther();
-  primaries.happened(event);
-}
-
-async function rememberEvents() {
-  try {
-    events.replace(await ask("api/v1/events?limit=200"));
-    if (known.page) files.render(known.page, events.remembered());
-  } catch {
-    // fetchWanted reports an unreachable sidecar.
-  }
+  if (/^(drain|peer_(up|down))/.test(event.event) && known.page) refreshFleet();
+  if (/^certificate/.test(event.event)) certificates.refresh();
 }
 
 summary.begin(open);
 matrix.begin(open);
-details.begin(changed);
+incidents.begin(open);
+details.begin(known, changed);
 all = true;
 await fetchWanted();
+fetchFurther();
 follow(happened, () => {
   want(null);
-  rememberEvents();
+  fetchFurther(true);
 }, () => want(null));
-await rememberEvents();
-await fetchFurther();
 setInterval(watchVerdict, RETRY_MS);
-setInterval(() => {
-  want(null);
-  fetchFurther();
-}, REFRESH_MS);
+setInterval(changed, REFRESH_MS);
+// A browser stops the timers of a tab that is out of sight, and of a phone that sleeps.
+document.addEventListener("visibilitychange", () => {
+  if (document.hidden) return;
+  if (Date.now() - known.lastSeen > 2 * REFRESH_MS) outdated(ALL_PARTS);
+  changed();
+});

@@ -1,12 +1,16 @@
 // The certificates of the fleet, and those that this node's edge shows.
-import { el } from "./dom.js";
+import { el, morph } from "./dom.js";
+import { refresher } from "./freshness.js";
+import { ask } from "./sidecar.js";
 import { local, time } from "./times.js";
 
 const section = document.getElementById("certificates");
 let shown = "";
 
+export const refresh = refresher([section], () => ask("api/v1/certificates"), render);
+
 /** Renders the certificates if they have changed. */
-export function render({ certificates, edge, problems }) {
+function render({ certificates, edge, problems }) {
   const key = JSON.stringify([certificates, edge, problems]);
   if (key === shown) return;
   shown = key;
@@ -23,7 +27,7 @@ export function render({ certificates, edge, problems }) {
       item: item(one.names, one, ["shown by this node's proxy"]), end: one.not_after, healthy: one.valid && !named([...one.names, ...one.hosts]),
     })),
   ];
-  section.querySelector("ol").replaceChildren(...all.filter((one) => !one.healthy).map((one) => one.item));
+  morph(section.querySelector("ol"), all.filter((one) => !one.healthy).map((one) => one.item));
   fold(all.filter((one) => one.healthy));
 }
 
@@ -31,8 +35,8 @@ function fold(healthy) {
   const details = section.querySelector("details");
   details.hidden = healthy.length === 0;
   if (details.hidden) return;
-  details.firstChild.replaceChildren(`${healthy.length} valid, next expiry `, time(healthy.map((one) => one.end).sort()[0]));
-  details.lastChild.replaceChildren(...healthy.map((one) => one.item));
+  morph(details.firstChild, `${healthy.length} valid, next expiry `, time(healthy.map((one) => one.end).sort()[0]));
+  morph(details.lastChild, healthy.map((one) => one.item));
 }
 
 function ofSet(set) {

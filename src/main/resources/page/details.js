@@ -1,14 +1,16 @@
-// The sheet that explains a backend, a service or a node: why, since when, what its checks saw, and what can be done.
-import { asked, remember } from "./address.js";
+// The sheet that explains a backend, a service, a node or an incident: why, since when, what its checks saw, and what can be done.
+import { askedSheet, enterSheet, leaveSheet, onTravel } from "./address.js";
 import { condition, CONDITIONS, fault, markUnseen } from "./condition.js";
 import { containers } from "./containers.js";
-import { el, facts } from "./dom.js";
+import { el, facts, morph } from "./dom.js";
 import { offer } from "./drains.js";
 import { line } from "./events.js";
-import { labelled, serverName } from "./names.js";
+import * as incidents from "./incidents.js";
+import { labelled, serverName, short } from "./names.js";
 import * as nodes from "./nodes.js";
 import { history } from "./past.js";
 import { plot } from "./plot.js";
+import { standing } from "./primaries.js";
 import { ask } from "./sidecar.js";
 import { draw, sparkline } from "./sparkline.js";
 import { fetchSteps, steps } from "./steps.js";
@@ -20,11 +22,14 @@ const dialog = document.getElementById("details");
 const body = dialog.querySelector(".body");
 const acts = dialog.querySelector(".acts");
 let subject = null;
+let started = 0;
+let settled = 0;
 let done = () => {};
 
 /** Sets up the dialog. @param onDone called after the user has begun or ended a drain */
-export function begin(onDone) {
+export function begin(known, onDone) {
   done = onDone;
+  onTravel(() => resume(known));
   dialog.querySelector(".close").addEventListener("click", () => dialog.close());
   // A click beside the sheet hits the dialog itself.
   dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
@@ -32,46 +37,55 @@ export function begin(onDone) {
     // The event comes a moment later, when another sheet may be open.
     if (dialog.open) return;
     subject = null;
-    remember({ service: null, backend: null, node: null });
+    leaveSheet();
   });
 }
 
-/** Opens the sheet that the URL names, if any. */
+/** Opens the sheet that the URL names, or closes the sheet if it names none. */
 export function resume(known) {
-  if (asked("service") || asked("node")) open(known, { service: asked("service"), backend: asked("backend"), node: asked("node") });
+  const named = askedSheet();
+  if (named && known.page) open(known, named);
+  else dialog.close();
 }
 
-/** Opens the sheet of the backend if one is given, else of the service, else of the node. */
-export function open(known, { service, backend, node }) {
-  subject = { service, backend, node: service ? null : node };
-  remember(subject);
-  dialog.querySelector("h2").textContent = labelled(backend ? `${service}: ${serverName(service, backend)}` : service ?? node);
+/** Opens the sheet of the incident or the backend if one is given, else of the service, else of the node. */
+export function open(known, { service, backend, node, incident }) {
+  subject = incident ? { incident } : { service, backend, node: service ? null : node };
+  enterSheet(subject);
+  dialog.querySelector("h2").textContent = incident ? "Incident" : labelled(backend ? `${service}: ${serverName(service, backend)}` : service ?? node);
   body.replaceChildren(el("p", {}, "Loading"));
   acts.replaceChildren();
   if (!dialog.open) dialog.showModal();
   refresh(known);
 }
 
+/** Fetches and shows the open sheet. If that fails, the sheet has the reason in place of its facts. */
 export async function refresh(known) {
   const about = subject;
   if (!about) return;
-  try {
-    const { parts, drainable } = await (about.node ? nodeSheet : serviceSheet)(known, about);
-    if (subject !== about) return;
-    const stops = () => [...body.querySelectorAll("a, button")];
-    const focused = stops().indexOf(document.activeElement);
-    body.replaceChildren(...parts);
-    stops()[focused]?.focus({ preventScroll: true });
-    if (drainable.length > 0) offer(known, drainable, acts, done);
-  } catch (refused) {
-    if (subject === about) body.replaceChildren(el("p", { "data-kind": "bad" }, refused.status ? refused.message : "The sidecar does not answer."));
-  }
+  const turn = ++started;
+  const { parts, drainable } = await content(known, about).catch((failed) => failure(failed.status ? failed.message : "The sidecar does not answer."));
+  if (subject !== about || turn < settled) return;
+  settled = turn;
+  morph(body, parts);
+  if (drainable.length > 0) offer(known, drainable, acts, done);
+}
+
+const failure = (why) => ({ parts: [el("p", { "data-kind": "bad", role: "alert" }, why)], drainable: [] });
+
+async function content(known, about) {
+  if (known.away) return failure(`${known.away}, so these details are unknown.`);
+  if (about.incident) return { parts: await incidents.sheet(about.incident), drainable: [] };
+  return (about.node ? nodeSheet : serviceSheet)(known, about);
 }
 
 async function past(name, among) {
   const about = `about=${encodeURIComponent(name)}`;
-  const [uptime, incidents] = await Promise.all([ask(`api/v1/uptime?${about}`), ask(`api/v1/incidents?${about}&limit=${EVENTS}`)]);
-  return history(uptime[among][name], incidents);
+  const [uptime, latest] = await Promise.all([ask(`api/v1/uptime?${about}`), ask(`api/v1/incidents?${about}&limit=${EVENTS + 1}`)]);
+  return [
+    ...history(uptime[among][name], latest.slice(0, EVENTS)),
+    latest.length > EVENTS && el("a", { href: `?${new URLSearchParams({ filter: name })}#incidents` }, "All its incidents"),
+  ];
 }
 
 async function nodeSheet(known, { node }) {
@@ -92,13 +106,13 @@ async function serviceSheet(known, about) {
   const [row] = markUnseen(page).services;
   const backend = service.backends.find((one) => one.backend === about.backend);
   const own = recent.filter((event) => event.service === service.name && (!about.backend || event.backend === about.backend));
-  const now = !row ? [] : about.backend ? ofBackend(row, backend) : ofService(known, row, service, series);
+  const now = !row ? [] : about.backend ? ofBackend(known, row, backend) : ofService(known, row, service, series);
   return { parts: [...now, ...steps(visit), ...earlier, ...happened(own)], drainable: targets(service, backend) };
 }
 
 function targets(service, backend) {
   return [
-    backend && { kind: "backend", target: `${service.name}/${backend.backend}`, label: backend.server ?? backend.backend },
+    backend && { kind: "backend", target: `${service.name}/${backend.backend}`, label: serverName(service.name, backend.backend) },
     { kind: "service", target: service.name, label: `all of ${service.name}` },
     backend && { kind: "node", target: backend.node, label: `everything on ${backend.node}` },
   ].filter(Boolean);
@@ -109,13 +123,15 @@ const isPassed = (backend) => backend.rule === "owner";
 
 const cellOf = (row, backend) => row.backends.find((one) => one.backend === backend.backend) ?? backend;
 
-function ofBackend(row, backend) {
+function ofBackend(known, row, backend) {
   if (!backend) return [el("p", {}, "This backend no longer exists.")];
   const cell = cellOf(row, backend);
   const now = condition(cell);
   return [
     el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, isPassed(backend) ? "" : backend.state === "ready" ? `, weight ${backend.weight}` : `, ${backend.state} in HAProxy`),
     facts(
+      cell.serves_its_node && ["In the fleet", `It serves the clients that arrive at ${short(backend.node)}, and stands by for those at ${short(known.page.node)}.`],
+      !backend.local && known.peers.length > 0 && ["Seen from", `${short(known.page.node)}, whose weight, checks and latency these are`],
       backend.out && ["The proxy", backend.out.reason],
       backend.failing && ["Requests", local(backend.failing)],
       backend.response_ms && ["Latency", `${milliseconds(backend.response_ms)} for the latest requests through this node`],
@@ -123,7 +139,7 @@ function ofBackend(row, backend) {
       ["Health", `${backend.status.replace("held", "flapping")}: ${local(backend.reason)}`],
       backend.since && ["Since", time(backend.since, true)],
       !backend.server && ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
-      ["Reached at", backend.url ?? (backend.server ? backend.backend : backend.address)],
+      ["Reached at", backend.url ?? (serverName(row.name, backend.backend) === backend.backend ? backend.address : backend.backend)],
       backend.muted && ["Events muted", local(backend.muted)]),
     ...containers([backend]),
     ...(isPassed(backend) ? [] : [el("h3", {}, "Checks"), course(cell), checks(backend), evidence(backend.evidence, backend.flap_penalty)]),
@@ -168,7 +184,8 @@ function ofService(known, row, service, series) {
     facts(
       row.url && ["Site", el("a", { href: row.url, target: "_blank", rel: "noreferrer" }, row.url)],
       traffic && ["Last minute", `${traffic.requests} requests, ${traffic.errors} failed; ${traffic.sessions} sessions open (counted at this node)`],
-      ["Serves now", serving],
+      ["Serves now", known.peers.length > 0 ? `${serving}, for the clients that arrive at ${short(known.page.node)}` : serving],
+      ...Object.entries(row.crashed ?? {}).map(([node, why]) => [`On ${short(node)}`, el("span", { "data-kind": "bad" }, `✕ ${why}`)]),
       ["Up", `${service.healthy} of ${service.total}`],
       ["Reached by", service.port ? `port ${service.port}` : [labelled(service.name), ...service.aliases].join(", ")],
       service.actions && ["Allowed actions", service.actions.summary],
@@ -177,14 +194,15 @@ function ofService(known, row, service, series) {
       discovered?.apart.length > 0 && ["Another application", `on ${discovered.apart.join(", ")}, under the same rule`],
       service.panic && ["Panic", service.panic],
       service.muted && ["Events muted", local(service.muted)],
-      primary && ["Primary", `${primary.backend ?? primary.state}: ${primary.proof}`]),
+      primary && ["Primary", `${standing(service, known.page.haproxy.observed).words}: ${local(primary.proof)}`]),
     ...fromContainers(service.from_containers),
     el("h3", {}, "Backends"),
     el("ul", { class: "plain" }, service.backends.map((backend) => {
       const now = condition(cellOf(row, backend));
+      const name = serverName(service.name, backend.backend);
       return el("li", {}, el("span", { "data-kind": now.kind }, `${now.sign} ${now.word} `),
-        el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, backend.server ?? backend.backend),
-        ` ${backend.server ? `at ${backend.backend}` : `on ${backend.node}`}: ${local(backend.out?.reason ?? (backend.withheld ? null : backend.failing) ?? backend.plan_reason)}`);
+        el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, name),
+        ` ${name === backend.backend ? `on ${backend.node}` : `at ${backend.backend}`}: ${local(backend.out?.reason ?? (backend.withheld ? null : backend.failing) ?? backend.plan_reason)}`);
     })),
     ...plot(series, known.page.haproxy.observed, (backend) => serverName(service.name, backend)),
     ...containers(service.backends),

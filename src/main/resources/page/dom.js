@@ -8,7 +8,7 @@ export function el(name, properties = {}, ...children) {
   const made = document.createElement(name);
   for (const [key, value] of Object.entries(properties)) {
     if (value === null || value === undefined || value === false) continue;
-    if (key.startsWith("on")) made.addEventListener(key.slice(2), value);
+    if (key.startsWith("on")) made[key] = value;
     else made.setAttribute(key, value === true ? "" : value);
   }
   made.append(...children.flat().filter((child) => child !== null && child !== undefined && child !== false));
@@ -23,7 +23,21 @@ export function facts(...entries) {
 
 /** Sets an element's text only if it differs, to avoid a needless layout. */
 export function text(element, value) {
-  if (element.textContent !== value) element.textContent = value;
+  if (element.textContent === value) return;
+  if (value && element.childNodes.length === 1 && element.firstChild instanceof Text) rewrite(element.firstChild, value);
+  else element.textContent = value;
+}
+
+// Only the characters that differ are replaced, so that the others stay selected.
+function rewrite(node, value) {
+  const old = node.data;
+  if (old === value) return;
+  const shorter = Math.min(old.length, value.length);
+  let head = 0;
+  while (head < shorter && old[head] === value[head]) head++;
+  let tail = 0;
+  while (head + tail < shorter && old.at(-1 - tail) === value.at(-1 - tail)) tail++;
+  node.replaceData(head, old.length - head - tail, value.slice(head, value.length - tail));
 }
 
 /** Sets an attribute only if it differs. null removes the attribute. */
@@ -67,4 +81,51 @@ export function patch(parent, items, keyOf, make, update) {
       move(parent, child, place);
     }
   }
+}
+
+/**
+ * Gives an element these children, as replaceChildren does. It changes the nodes that are there wherever it can, because a replaced node
+ * loses the focus and the selected text. A child that is the same as before, and has no twin, keeps its node even if others come or go.
+ */
+export function morph(parent, ...children) {
+  const wanted = [...el("div", {}, ...children).childNodes];
+  const [before, after] = [singles(parent.childNodes), singles(wanted)];
+  const kept = new Map([...after].filter(([markup]) => before.has(markup)).map(([markup, node]) => [node, before.get(markup)]));
+  const reserved = new Set(kept.values());
+  let place = parent.firstChild;
+  const dropUntil = (end) => {
+    while (place !== end) {
+      const gone = place;
+      place = place.nextSibling;
+      gone.remove();
+    }
+  };
+  for (const node of wanted) {
+    const same = kept.get(node);
+    if (same?.parentNode === parent) dropUntil(same);
+    if (place && (place === same || (place.nodeName === node.nodeName && !reserved.has(place)))) {
+      imitate(place, node);
+      place = place.nextSibling;
+    } else {
+      parent.insertBefore(node, place);
+    }
+  }
+  dropUntil(null);
+}
+
+/** Returns the elements that have no twin among these nodes, by their markup. */
+function singles(nodes) {
+  const byMarkup = Map.groupBy([...nodes].filter((node) => node instanceof Element), (node) => node.outerHTML);
+  return new Map([...byMarkup].filter(([, same]) => same.length === 1).map(([markup, [node]]) => [markup, node]));
+}
+
+function imitate(node, model) {
+  if (!(node instanceof Element)) return rewrite(node, model.data);
+  for (const name of new Set([...node.getAttributeNames(), ...model.getAttributeNames()])) {
+    // The page's security policy forbids setting a style as an attribute.
+    if (name === "style" && model.hasAttribute(name)) node.style.cssText = model.style.cssText;
+    else attribute(node, name, model.getAttribute(name));
+  }
+  node.onclick = model.onclick;
+  morph(node, [...model.childNodes]);
 }

@@ -1,12 +1,14 @@
 // Drains: those in force, and the buttons that begin and end one.
-import { el, patch, text } from "./dom.js";
-import { labelled } from "./names.js";
-import { change, Refusal } from "./sidecar.js";
+import { el, morph, patch, text } from "./dom.js";
+import { labelled, short } from "./names.js";
+import { inButtons, OPTIONS } from "./refusals.js";
+import { change, NotSent, Refusal } from "./sidecar.js";
 import { clock } from "./times.js";
 
 const LASTING = [["", "until you end it"], ["10m", "10 minutes"], ["30m", "30 minutes"], ["2h", "2 hours"], ["12h", "12 hours"]];
 
 const section = document.getElementById("drains");
+const pending = new Set();
 
 // The kind says which is meant where a node and a service have the same name.
 const path = ({ target, kind }) => `api/v1/drains/${target.split("/").map(encodeURIComponent).join("/")}?kind=${kind}`;
@@ -17,9 +19,12 @@ export function render(known, changed) {
   section.hidden = known.drains.length === 0;
   patch(section.querySelector("ul"), known.drains, key, (drain) => {
     const said = el("p", { class: "said", role: "alert" });
-    return el("li", {}, el("strong", {}, "▽\u00a0", ...breakable(labelled(drain.target))), el("small", {}, ` ${drain.kind}`),
+    return el("li", {}, el("strong", {}), el("small", {}, ` ${drain.kind}`),
       el("p", { class: "quiet" }), ending(drain, said, changed), said);
-  }, (item, drain) => text(item.querySelector(".quiet"), about(drain)));
+  }, (item, drain) => {
+    morph(item.firstChild, "▽\u00a0", breakable(labelled(drain.target)));
+    text(item.querySelector(".quiet"), about(drain));
+  });
 }
 
 // Lets a long SERVICE/BACKEND name wrap after the slash.
@@ -33,82 +38,95 @@ export function progress(drain) {
 }
 
 function about(drain) {
-  // A drained backend keeps serving if no other backend can.
-  const on = drain.serving?.length > 0 ? `, ! still gets sessions: ${labelled(drain.serving.join(", "))}` : "";
-  return `${drain.dry_run ? "not applied in this dry run, " : ""}since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
+  const nodes = (words, which) => drain.peers.some(which) && `${words} ${drain.peers.filter(which).map((peer) => short(peer.node)).join(", ")}`;
+  return [
+    drain.dry_run && "not applied in this dry run",
+    `since ${clock(drain.since)}${progress(drain)}`,
+    // A drained backend keeps serving if no other backend can.
+    drain.serving?.length > 0 && `! still gets sessions: ${labelled(drain.serving.join(", "))}`,
+    nodes("! not in force yet on", (peer) => peer.up && !peer.in_force),
+    nodes("! still gets sessions on", (peer) => peer.up && peer.in_force && peer.serving),
+    nodes("no word from", (peer) => !peer.up),
+  ].filter(Boolean).join(", ") + (drain.reason ? `: ${drain.reason}` : "");
 }
 
 function ending(drain, said, done) {
-  const made = el("button", { type: "button", "aria-label": `End drain of ${drain.target}` }, "End drain");
-  made.addEventListener("click", () => perform(made, said, () => change("DELETE", path(drain)), done));
+  const made = el("button", { type: "button", "aria-label": `End drain of ${labelled(drain.target)}` }, "End drain");
+  made.addEventListener("click", () => perform(said, ["DELETE", path(drain), null], done));
   return made;
 }
 
-/** Runs a button's action, and shows any error in `said`. Returns the Refusal if the sidecar refused, else null. */
-async function perform(made, said, act, done) {
-  made.disabled = true;
-  said.textContent = "";
+/**
+ * Sends a change, and tells in `said` how it goes. Meanwhile the same change is not sent again; a disabled button would lose the
+ * focus. Returns the Refusal if the sidecar refused, else null.
+ */
+async function perform(said, request, done) {
+  if (pending.has(JSON.stringify(request))) return null;
+  pending.add(JSON.stringify(request));
+  const say = (kind, words) => {
+    said.dataset.kind = kind;
+    text(said, inButtons(labelled(words)));
+  };
+  const late = () => say("idle", "The sidecar has not answered yet. It has been sent the change, and may still make it.");
+  const warnings = [];
+  say("idle", "Waiting for the sidecar …");
   try {
-    if (await act()) done();
+    await change(...request, { late, warned: (warning) => warnings.push(`! ${warning}`) });
+    say("warn", warnings.join(" "));
     return null;
   } catch (failed) {
-    const refused = failed instanceof Refusal;
-    said.textContent = refused ? failed.message : "The sidecar did not answer. Reload to see whether the change was made.";
-    return refused ? failed : null;
+    if (failed instanceof Refusal) say("bad", failed.message);
+    else say("bad", `The sidecar does not answer${failed instanceof NotSent ? ", so nothing was changed." : ". The list of drains will show whether it has made the change."}`);
+    return failed instanceof Refusal ? failed : null;
   } finally {
-    made.disabled = false;
+    pending.delete(JSON.stringify(request));
+    done();
   }
 }
 
 /**
- * Shows an "End drain" button for each drained target, and a drain form for the others. While the targets and drains stay the same, an
- * existing form keeps what the user has typed.
+ * Shows an "End drain" button for each drained target, and a drain form for the others. While the form's targets stay the same, it keeps
+ * what the user has typed.
  *
  * @param targets objects with target, kind and label, the most specific first
  * @param parent the element that gets the buttons and the form
  * @param done called after a change
  */
 export function offer(known, targets, parent, done) {
+  if (parent.childElementCount === 0) parent.append(el("h3", {}, "Drain"), el("div"), el("div"), el("p", { class: "said", role: "alert" }));
+  const [, inForce, forms, said] = parent.children;
   const drained = known.drains.filter((drain) => targets.some((one) => key(one) === key(drain)));
-  // The key leaves out the session counts, so that a new count does not replace the form while the user types.
-  const offers = JSON.stringify([targets, drained.map(key), drained.map((drain) => drain.since)]);
-  if (parent.offers === offers && parent.childElementCount > 0) return;
-  parent.offers = offers;
+  patch(inForce, drained, key, (drain) => el("div", {}, el("p"), ending(drain, said, done)),
+    (item, drain) => text(item.firstChild, `${labelled(drain.target)} is drained ${about(drain)}`));
   const open = targets.filter((one) => !drained.some((drain) => key(drain) === key(one)));
-  parent.replaceChildren(
-    el("h3", {}, "Drain"),
-    ...drained.map((drain) => {
-      const said = el("p", { class: "said", role: "alert" });
-      return el("div", {}, el("p", {}, `${labelled(drain.target)} is drained ${about(drain)}`), ending(drain, said, done), said);
-    }),
-    ...(open.length > 0 ? [form(open, done, known.page.haproxy.observed)] : []));
+  patch(forms, open.length > 0 ? [open] : [], (all) => JSON.stringify(all), (all) => form(all, said, done, known.page.haproxy.observed), () => {});
 }
 
-function form(targets, done, dryRun) {
+function form(targets, said, done, dryRun) {
   const which = el("select", { name: "target" }, targets.map((one) => el("option", { value: key(one) }, one.label)));
   const lasting = el("select", { name: "for" }, LASTING.map(([value, words]) => el("option", { value }, words)));
   const reason = el("input", { name: "reason", autocomplete: "off", maxlength: "200" });
-  const said = el("p", { class: "said", role: "alert" });
-  const submit = el("button", { type: "submit" }, "Drain");
-  const anyway = el("button", { type: "button", class: "danger", hidden: true }, "Drain anyway");
-  const act = (force) => () => {
-    const body = {};
+  const ways = OPTIONS.map(({ field, label }) => el("button", { type: "button", class: "danger", hidden: true, onclick: () => drain({ [field]: true }) }, label));
+  const offerWays = (refused) => OPTIONS.forEach(({ option }, at) => (ways[at].hidden = !refused?.message.includes(option)));
+
+  async function drain(body) {
     if (reason.value.trim()) body.reason = reason.value.trim();
     if (lasting.value) body.for = lasting.value;
-    if (force) body.force = true;
-    return change("PUT", path(targets.find((one) => key(one) === which.value)), body);
-  };
-  which.addEventListener("change", () => (anyway.hidden = true));
-  anyway.addEventListener("click", () => perform(anyway, said, act(true), done));
+    offerWays(await perform(said, ["PUT", path(targets.find((one) => key(one) === which.value)), body], done));
+  }
+
+  which.addEventListener("change", () => {
+    offerWays(null);
+    text(said, "");
+  });
   return el("form", {
     class: "drain",
-    async onsubmit(event) {
+    onsubmit(event) {
       event.preventDefault();
-      const refused = await perform(submit, said, act(false), done);
-      anyway.hidden = refused?.status !== 409;
+      drain({});
     },
   },
   el("p", { class: "quiet" }, dryRun ? "In this dry run, a drain moves no client." : "It gets no new sessions. Open sessions go on."),
   el("label", {}, "What ", which), el("label", {}, "For ", lasting), el("label", {}, "Reason ", reason),
-  el("div", { class: "row" }, submit, anyway), said);
+  el("div", { class: "row" }, el("button", { type: "submit" }, "Drain"), ways));
 }

@@ -1,5 +1,5 @@
 // The configuration section: services.yaml, its last changes, and the state of the rendered files and of HAProxy.
-import { el } from "./dom.js";
+import { el, morph } from "./dom.js";
 import { line } from "./events.js";
 import { local, time } from "./times.js";
 
@@ -13,7 +13,7 @@ export function render(page, events) {
   const key = JSON.stringify([page.registry, page.haproxy, page.outputs, page.version, changes]);
   if (key === shown) return;
   shown = key;
-  place.replaceChildren(
+  morph(place,
     el("dl", {},
       el("dt", {}, page.haproxy.followed ? "Services" : "services.yaml"), el("dd", {}, `${page.registry.version}, since `, time(page.registry.loaded),
         page.registry.error && el("p", { "data-kind": "bad" }, `! an earlier one, because the files cannot be used: ${local(page.registry.error)}`)),

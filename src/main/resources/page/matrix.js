@@ -3,8 +3,9 @@ import { asked, remember } from "./address.js";
 import { condition, CONDITIONS, fault as inWords, trouble } from "./condition.js";
 import { images, inFull } from "./containers.js";
 import { attribute, el, patch, text } from "./dom.js";
+import * as filter from "./filter.js";
 import { grid } from "./keys.js";
-import { realNodes, short } from "./names.js";
+import { realNodes, serverName, short } from "./names.js";
 import * as nodes from "./nodes.js";
 import { paint, percent } from "./past.js";
 import { milliseconds } from "./times.js";
@@ -18,7 +19,6 @@ const MAX_SERVERS = 500;
 const placeOf = (cell) => (cell.server ? SERVERS : cell.node);
 
 const table = document.getElementById("matrix");
-const filter = document.getElementById("filter");
 const only = document.getElementById("only");
 const settled = grid(table);
 let shown = null;
@@ -28,14 +28,12 @@ let open = () => {};
 /** Sets up the filter and the reaction to resizing. @param onOpen called with the subject of the sheet to open */
 export function begin(onOpen) {
   open = onOpen;
-  filter.value = asked("filter") ?? "";
   only.checked = asked("troubles") !== null;
-  for (const field of [filter, only]) {
-    field.addEventListener("input", () => {
-      sift();
-      remember({ filter: filter.value, troubles: only.checked && "only" });
-    });
-  }
+  only.addEventListener("input", () => {
+    sift();
+    remember({ troubles: only.checked && "only" });
+  });
+  filter.onChange(sift);
   // The height changes with every row that scrolls into view; what fits side by side depends on the width alone.
   new ResizeObserver(() => {
     if (shown && table.parentElement.clientWidth !== width) render(shown);
@@ -54,6 +52,8 @@ export function render(known) {
   attribute(table, "data-layout", columns ? "columns" : "stacked");
   table.hidden = page.services.length === 0;
   document.getElementById("none").hidden = !table.hidden;
+  text(document.getElementById("view"), known.peers.length > 0
+    ? `This is the view of ${short(page.node)}: weights, latency and requests are those of the clients that arrive there.` : "");
   head(known, columns ?? []);
   const order = page.services.map((service) => ({ service, level: trouble(service) })).sort((a, b) => b.level - a.level);
   patch(table.tBodies[0], order, (item) => item.service.name, makeRow, (row, item) => updateRow(row, item, columns));
@@ -99,7 +99,7 @@ function updateRow(row, { service, level }, columns) {
   patch(row, [" name", " rate", ...places, " past"], (node) => node, (node) => el("td", { role: "gridcell", class: node === SERVERS && "servers" }), (place, node) => {
     if (node.startsWith(" ")) return;
     const cells = service.backends.filter((cell) => placeOf(cell) === node);
-    const where = (cell) => cell.server ?? (cells.length > 1 ? cell.backend : columns ? "" : short(node));
+    const where = (cell) => cell.server ?? (cells.length > 1 ? serverName(service.name, cell.backend) : columns ? "" : short(node));
     patch(place, cells, (cell) => cell.backend, (cell) => makeCell(service.name, cell), (button, cell) => updateCell(button, service, cell, where(cell)));
   });
 }
@@ -112,7 +112,11 @@ function updateRate(place, service, columns, places) {
   text(rate, traffic ? `${traffic.requests}/min` : columns ? "–" : "");
   text(failed, traffic?.errors > 0 ? `${traffic.errors} failed` : "");
   const even = serving.length > 1 && serving.every((cell) => cell.weight === serving[0].weight);
-  text(where, serving.map((cell) => [cell.server ?? short(cell.node), figures(service, cell, !even)].filter(Boolean).join(": ")).join(", "));
+  const elsewhere = places.length > 0 ? [] : backends.filter((cell) => cell.serves_its_node && !cell.unseen);
+  text(where, [
+    ...serving.map((cell) => [cell.server ?? short(cell.node), figures(service, cell, !even)].filter(Boolean).join(": ")),
+    ...elsewhere.map((cell) => `${short(cell.node)}: serves its node`),
+  ].join(", "));
 }
 
 function figures(service, cell, withWeight) {
@@ -131,17 +135,17 @@ function remarks({ port, condition: is, panic, muted, primary }) {
   ].filter(Boolean).join(" · ");
 }
 
-const makeCell = (service, { backend }) =>
-  el("button", { type: "button", class: "cell", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service, backend }) },
+const makeCell = (service, { backend, gone }) =>
+  el("button", { type: "button", class: "cell", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open(gone ? { service } : { service, backend }) },
     el("small", {}), el("span", {}), el("small", {}), el("small", { class: "image" }));
 
 function updateCell(button, service, cell, place) {
   const now = condition(cell);
-  const fault = (now.kind === "bad" || now.kind === "warn") && (cell.out ?? (cell.fault && inWords(cell.fault)));
+  const fault = (now.kind === "bad" || now.kind === "warn") && (cell.crashed ?? cell.out ?? (cell.fault && inWords(cell.fault)));
   const [where, what, why, image] = button.children;
   text(where, place);
   text(what, `${now.sign} ${now.word}`);
-  const detail = cell.withheld || fault || figures(service, cell, cell.serving);
+  const detail = cell.was ? `last seen: ${cell.was}` : cell.withheld || fault || figures(service, cell, cell.serving);
   text(why, detail);
   text(image, images(cell));
   attribute(button, "title", inFull(cell) || cell.withheld || null);
@@ -159,11 +163,11 @@ function flash(button) {
 
 /** Hides the rows that the filter excludes. A row stays if the service and one of its backends together contain every word. */
 function sift() {
-  const words = filter.value.toLowerCase().split(/\s+/).filter((word) => word !== "");
+  const all = filter.words().length === 0;
   let visible = 0;
   const rows = table.tBodies[0].rows;
   for (const row of rows) {
-    const hidden = (only.checked && row.trouble === 0) || !matches(row.shown, words);
+    const hidden = (only.checked && row.trouble === 0) || !(all || matches(row.shown));
     if (row.hidden !== hidden) row.hidden = hidden;
     if (!hidden) visible++;
   }
@@ -171,12 +175,8 @@ function sift() {
   settled();
 }
 
-function matches(service, words) {
-  if (words.length === 0) return true;
-  const about = `${service.name} ${service.label ?? ""} ${service.section} ${service.port ?? ""}`.toLowerCase();
-  const places = service.backends.length > 0 ? service.backends : [null];
-  return places.some((cell) => {
-    const all = cell ? `${about} ${cell.node} ${cell.server ?? ""} ${cell.backend} ${cell.status} ${cell.state} ${condition(cell).word} ${inFull(cell)}`.toLowerCase() : about;
-    return words.every((word) => all.includes(word));
-  });
+function matches({ name, label, section, port, backends }) {
+  const about = [name, label, section, port];
+  if (backends.length === 0) return filter.matches(...about);
+  return backends.some((cell) => filter.matches(...about, cell.node, cell.server, cell.backend, cell.status, cell.state, condition(cell).word, inFull(cell)));
 }

@@ -2,7 +2,7 @@
 import { CONDITIONS, isUp } from "./condition.js";
 import { attribute, el, facts, patch, text } from "./dom.js";
 import { progress } from "./drains.js";
-import { realNodes, short } from "./names.js";
+import { realNodes, short, withNames } from "./names.js";
 import { ago, local } from "./times.js";
 
 const LISTED = 40;
@@ -25,31 +25,38 @@ export const button = (node, open) =>
 
 /** Updates a node's button with the node's condition. */
 export function update(made, known, node, remark = "") {
-  const { sign, kind } = CONDITIONS[known.page.node_conditions[node]];
+  const { sign, kind } = look(known, node);
   text(made.firstChild, `${sign} ${short(node)}${remark}`);
   text(made.lastChild, state(known, node));
   attribute(made, "data-kind", kind);
 }
 
-function state({ page, drains }, node) {
-  const drain = drains.find((one) => one.kind === "node" && one.target === node);
-  return drain ? `${drain.dry_run ? "would be " : ""}drained${progress(drain)}` : CONDITIONS[page.node_conditions[node]].word;
+// The overview has no cause for a node that is silent by plan, so the node's own line must tell.
+const isSilentByPlan = ({ page, peers }, node) =>
+  page.node_conditions[node] === "planned" && peers.some((peer) => peer.node === node && peer.state === "down");
+
+const look = (known, node) => (isSilentByPlan(known, node) ? { sign: "■", kind: "idle" } : CONDITIONS[known.page.node_conditions[node]]);
+
+function state(known, node) {
+  const drain = !known.away && known.drains.find((one) => one.kind === "node" && one.target === node);
+  const silent = isSilentByPlan(known, node) ? ", not answering" : "";
+  return drain ? `${drain.dry_run ? "would be " : ""}drained${silent}${progress(drain)}` : CONDITIONS[known.page.node_conditions[node]].word + silent;
 }
 
 /** Builds the content of a node's sheet. */
 export function sheet(known, node) {
   const { page, peers } = known;
   if (!page.nodes.includes(node)) return [el("p", {}, "This node is not in services.yaml.")];
-  const { sign, kind } = CONDITIONS[page.node_conditions[node]];
+  const { sign, kind } = look(known, node);
   const cells = page.services.flatMap((service) => service.backends).filter((cell) => cell.node === node);
   const causes = page.overview.causes.filter((cause) => cause.about.node === node && cause.kind !== "drain");
   return [
     el("p", { class: "state", "data-kind": kind }, `${sign} ${state(known, node)}`),
     facts(
-      !cells.some((cell) => cell.unseen) && ["Backends", `${cells.filter(isUp).length} of ${cells.length} up, ${cells.filter((cell) => cell.serving).length} serving`],
+      !cells.some((cell) => cell.unseen) && ["Backends", `${cells.filter(isUp).length} of ${cells.length} up, ${cells.filter((cell) => cell.serving || cell.serves_its_node).length} serving`],
       ["Outrider", peerView(peers.find((peer) => peer.node === node))],
       ["Sites down", causes.flatMap((cause) => cause.down).join(", ")]),
-    el("ul", { class: "plain" }, causes.map((cause) => el("li", {}, el("strong", {}, cause.title), `: ${local(cause.why)} → ${cause.next}`))),
+    el("ul", { class: "plain" }, causes.map((cause) => el("li", {}, el("strong", {}, cause.title), `: ${local(withNames(cause.about.service, cause.why))} → ${cause.next}`))),
   ];
 }
 

@@ -1,5 +1,6 @@
 // The report of a trial with --observe.
-import { el, facts } from "./dom.js";
+import { el, facts, morph } from "./dom.js";
+import { refresher } from "./freshness.js";
 import { ask } from "./sidecar.js";
 import { local, time } from "./times.js";
 
@@ -7,19 +8,23 @@ const LISTED = 5;
 
 const section = document.getElementById("observed");
 const period = section.querySelector("select");
-period.addEventListener("change", () => refresh().catch(() => {}));
+export const refresh = refresher([section], fetchReport, render);
+period.addEventListener("change", refresh);
 
-export async function refresh() {
+function fetchReport() {
   const since = new Date(period.value ? Date.now() - period.value * 3_600_000 : 0).toISOString();
-  const { backends, outages, slow, unconfirmed, unread } = await ask(`api/v1/observations?limit=${LISTED}&since=${since}`);
+  return ask(`api/v1/observations?limit=${LISTED}&since=${since}`);
+}
+
+function render({ backends, outages, slow, unconfirmed, unread }) {
   const changed = backends.filter(({ changes }) => changes.length > 0);
   const rest = backends.slice(changed.length);
   const fold = section.querySelector("#unchanged");
-  fold.previousElementSibling.replaceChildren(...changed.map(backend));
+  morph(fold.previousElementSibling, changed.map(backend));
   if (!fold.firstChild) fold.open = rest.length <= LISTED;
   fold.hidden = rest.length === 0;
-  fold.replaceChildren(el("summary", {}, `Backends in which Outrider would have changed nothing: ${rest.length}`), el("ul", { class: "plain" }, rest.map(backend)));
-  section.querySelector(".side").replaceChildren(...unread.map(gap), group(outages), group(slow), group(unconfirmed, "warn"));
+  morph(fold, el("summary", {}, `Backends in which Outrider would have changed nothing: ${rest.length}`), el("ul", { class: "plain" }, rest.map(backend)));
+  morph(section.querySelector(".side"), unread.map(gap), group(outages), group(slow), group(unconfirmed, "warn"));
 }
 
 function gap({ began, seconds, why }) {

@@ -1,63 +1,68 @@
 // Services with one primary: which backend is the primary, and the steps of the last failovers.
-import { attribute, el, patch, text } from "./dom.js";
+import { attribute, el, morph, patch, text } from "./dom.js";
+import { refresher } from "./freshness.js";
 import { serverName } from "./names.js";
 import { ask } from "./sidecar.js";
-import { clock, time } from "./times.js";
+import { clock, local, time } from "./times.js";
 
 const KINDS = { offered: ["●", "good"], withheld: ["✕", "bad"], unknown: ["◐", "warn"] };
-const CONCERNS = /^(primary_|failover_|sentinel_|sessions_)/;
 const SHOWN = 5;
 
 const section = document.getElementById("primaries");
 const list = section.querySelector("div");
-const fetched = new Map();
-let stale = true;
-let shown = "";
 
-/** Marks the fetched primaries as stale if the event concerns them. */
-export function happened(event) {
-  if (CONCERNS.test(event.event)) stale = true;
+const fetchAndShow = refresher([section], async (names, dryRun) => ({
+  services: await Promise.all(names.map((name) => ask(`api/v1/services/${encodeURIComponent(name)}`))), dryRun,
+}), ({ services, dryRun }) => patch(list, services.filter((service) => service.primary), (service) => service.name, make, (article, service) => update(article, service, dryRun)));
+
+/** Fetches and shows the primaries, unless the page's news is only of other services. @param changed their names; empty for all */
+export function refresh(page, changed) {
+  const names = page.services.filter((service) => service.primary).map((service) => service.name);
+  section.hidden = names.length === 0;
+  document.querySelector('nav a[href="#primaries"]').hidden = names.length === 0;
+  if (changed.length === 0 || changed.some((name) => names.includes(name))) fetchAndShow(names, page.haproxy.observed);
 }
 
-/** Renders the primaries, and fetches them first if they are stale. */
-export async function render(page) {
-  const services = page.services.filter((service) => service.primary).map((service) => service.name);
-  section.hidden = services.length === 0;
-  document.querySelector('nav a[href="#primaries"]').hidden = services.length === 0;
-  if (services.length === 0) return;
-  if (stale || shown !== services.join()) {
-    stale = false;
-    shown = services.join();
-    try {
-      const came = await Promise.all(services.map((name) => ask(`api/v1/services/${encodeURIComponent(name)}`)));
-      fetched.clear();
-      for (const service of came) fetched.set(service.name, service);
-    } catch {
-      stale = true;
-    }
-  }
-  patch(list, [...fetched.values()].filter((service) => service.primary), (service) => service.name, make, (article, service) => update(article, service, page.haproxy.observed));
+/** Returns the sign, the kind and the words for a service's primary. A dead primary stays offered until another is proven. */
+export function standing({ name, primary, backends }, dryRun) {
+  const [sign, kind] = KINDS[primary.state];
+  if (!primary.backend) return { sign, kind, words: `no primary: ${primary.state}` };
+  const is = ({ backend }) => backend === primary.backend;
+  const who = serverName(name, primary.backend);
+  if (backends.find(is)?.status === "down") return { sign: "✕", kind: "bad", words: `${who} is down, and no other primary is confirmed` };
+  if (primary.servers.find(is)?.up === false) return { sign: "✕", kind: "bad", words: `${who} does not answer, and no other primary is confirmed` };
+  return { sign, kind, words: `${who} ${dryRun ? "would be " : ""}${primary.state}${primary.since ? ` since ${clock(primary.since)}` : ""}` };
 }
 
 function make(service) {
   return el("article", {}, el("h3", {}, service.name), el("p", {}), el("p", { class: "quiet" }), el("div", {}));
 }
 
-function update(article, { name, primary, failovers }, dryRun) {
+function update(article, service, dryRun) {
+  const { primary, failovers } = service;
   const [, state, proof, timelines] = article.children;
-  const [sign, kind] = KINDS[primary.state];
-  text(state, primary.backend ? `${sign} ${serverName(name, primary.backend)} ${dryRun ? "would be " : ""}${primary.state}${primary.since ? ` since ${clock(primary.since)}` : ""}` : `${sign} no primary: ${primary.state}`);
+  const { sign, kind, words } = standing(service, dryRun);
+  text(state, `${sign} ${words}`);
   attribute(state, "data-kind", kind);
   const heard = primary.sentinels.length > 0 ? `, ${primary.sentinels.filter((one) => one.up).length} of ${primary.sentinels.length} sentinels heard` : "";
-  text(proof, primary.proof + heard);
+  text(proof, local(primary.proof) + heard);
   const newest = (failovers ?? []).slice(-SHOWN).reverse();
-  patch(timelines, newest, (one) => one.steps[0]?.at ?? "", (one) => el("details", { open: one === newest[0] }, el("summary", {}), el("ol", { class: "timeline" })), timeline);
+  patch(timelines, newest, (one) => one.steps[0]?.at ?? "", (one) => el("details", { open: one === newest[0] }, el("summary", {}), el("ol", { class: "timeline" })),
+    (element, one) => timeline(element, service, one));
 }
 
-function timeline(element, failover) {
+// A failover has the addresses by which the Sentinels know the servers.
+function nameAt({ name, backends }, endpoint) {
+  const found = backends.find(({ backend, address }) => endpoint === backend.replace(/.*(?=:)/, address));
+  return serverName(name, found?.backend ?? endpoint);
+}
+
+function timeline(element, service, failover) {
   const { steps } = failover;
   const [head, list] = element.children;
-  head.replaceChildren(steps.length > 0 ? time(steps[0].at) : "", ` ${failover.from ?? "none"} → ${failover.to ?? "not decided"}`);
+  const abandoned = steps.some(({ step }) => step === "abandoned");
+  morph(head, steps.length > 0 && time(steps[0].at),
+    ` ${nameAt(service, failover.from) ?? "none"} → ${abandoned ? "abandoned" : nameAt(service, failover.to) ?? "not decided"}`);
   const last = Math.max(1, ...steps.map((step) => step.after_ms));
   patch(list, steps, (step) => step.step, (step) =>
     el("li", { title: step.detail }, el("span", { class: "step" }, step.step.replaceAll("_", " ")), el("span", { class: "bar", "aria-hidden": "true" }), el("span", { class: "after" })),

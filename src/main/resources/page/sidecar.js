@@ -23,24 +23,46 @@ export async function ask(path) {
   return answer.json();
 }
 
+/** The sidecar did not answer before a change, so the change was not sent. */
+export class NotSent extends Error {}
+
 /**
  * Sends a change to the API. On a 401 it asks the user for the token and tries again. Returns true on success, and false if the user
  * cancels. Throws a Refusal on any other error response.
+ *
+ * @param late called when the change was sent, and its response is overdue
+ * @param warned called with each warning in the response
  */
-export async function change(method, path, body) {
+export async function change(method, path, body, { late = () => {}, warned = () => {} } = {}) {
+  let token = sessionStorage.getItem(TOKEN);
   for (;;) {
-    const token = sessionStorage.getItem(TOKEN);
-    const headers = { Accept: "application/json" };
-    if (body) headers["Content-Type"] = "application/json";
-    if (token) headers.Authorization = `Bearer ${token}`;
-    const answer = await fetch(path, { method, headers, body: body && JSON.stringify(body) });
-    if (answer.ok) return true;
-    const refused = await refusal(answer);
-    if (answer.status !== 401) throw refused;
-    const given = await askForToken(token !== null);
-    if (given === null) return false;
-    sessionStorage.setItem(TOKEN, given);
+    const answer = fitsHeader(token) ? await send(method, path, body, token, late) : null;
+    if (answer && answer.status !== 401) {
+      // After too many wrong tokens, the next attempt must not send the last of them again.
+      if (token !== null && answer.status !== 429) sessionStorage.setItem(TOKEN, token);
+      if (!answer.ok) throw await refusal(answer);
+      (await answer.json().catch(() => ({}))).warnings?.forEach((warning) => warned(warning));
+      return true;
+    }
+    sessionStorage.removeItem(TOKEN);
+    token = await askForToken(token !== null);
+    if (token === null) return false;
   }
+}
+
+// A browser sends no other characters in a header. Editors and chats put in such ones as typographic quotes.
+const fitsHeader = (token) => /^[\t -~\xa0-\xff]*$/.test(token ?? "");
+
+// A request cannot be called back: a sidecar that hangs would carry it out when it wakes. So none is sent to a silent sidecar.
+async function send(method, path, body, token, late) {
+  await ask("api/v1/overview").catch((failed) => {
+    if (!(failed instanceof Refusal)) throw new NotSent();
+  });
+  const headers = { Accept: "application/json" };
+  if (body) headers["Content-Type"] = "application/json";
+  if (token) headers.Authorization = `Bearer ${token}`;
+  const overdue = setTimeout(late, PATIENCE_MS);
+  return fetch(path, { method, headers, body: body && JSON.stringify(body) }).finally(() => clearTimeout(overdue));
 }
 
 function askForToken(again) {

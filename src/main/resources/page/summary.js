@@ -1,7 +1,7 @@
 // The verdict on top, and its causes: a line of what, and a line of what to do.
 import { CONDITIONS } from "./condition.js";
 import { attribute, el, patch, text } from "./dom.js";
-import { labelled } from "./names.js";
+import { labelled, withNames } from "./names.js";
 import { clock, local } from "./times.js";
 
 const LISTED = 5;
@@ -79,6 +79,6 @@ function update(item, cause, traffic) {
     others.length > 0 && `down: ${others.slice(0, LISTED).map(labelled).join(", ")}${others.length > LISTED ? ", …" : ""}`,
     errors > 0 && `${errors} failed in the last minute`,
   ].filter(Boolean).join(" · "));
-  text(why, cause.why && `– ${local(cause.why)}`);
+  text(why, cause.why && `– ${local(withNames(cause.about.service, cause.why))}`);
   text(next, `→ ${cause.next}`);
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.bolabaden.outrider.support.process.Programs;
 
 /** The machine's own Chromium without a window, driven by Playwright. */
-final class Chromium implements AutoCloseable {
+public final class Chromium implements AutoCloseable {
     /**
      * The headless shell is preferred to the full browser, which has the same engine but also draws a toolbar for each
      * window.
@@ -45,7 +45,7 @@ final class Chromium implements AutoCloseable {
     private final List<BrowserContext> contexts = new ArrayList<>();
 
     /** Returns true if Chromium is installed. Always true in CI, so that a missing browser fails the tests. */
-    static boolean installed() {
+    public static boolean installed() {
         return Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI"));
     }
 

@@ -297,6 +297,49 @@ class PageIT {
     }
 
     @Test
+    void backClosesTheDetailsAlsoThoseOfALinkAndCloseLeavesNoStepToGoBack() {
+        Page page = open(sidecar).page();
+        Locator sheet = page.locator("#details");
+        cell(page, "gone", "n1").click();
+        shows(sheet, "Last failure");
+
+        page.goBack();
+        gone(sheet);
+        assertThat(page.url()).isEqualTo(url(sidecar));
+        page.goForward();
+        press(sheet, "Close").click();
+        page.waitForURL(url(sidecar));
+        page.goBack();
+        assertThat(page.url()).isEqualTo("about:blank");
+
+        page.navigate(url(sidecar) + "?service=gone");
+        shows(sheet, "Backends");
+        page.goBack();
+        gone(sheet);
+        assertThat(page.url()).isEqualTo(url(sidecar));
+    }
+
+    @Test
+    void anUpdateKeepsTheSelectedText() {
+        Page page = open(sidecar).page();
+        cell(page, "gone", "n1").click();
+        Locator lastCheck = page.locator("#details dt:text-is('Last check') + dd time");
+        String earlier = lastCheck.getAttribute("datetime");
+        page.locator("#details dt:text-is('Why') + dd").selectText();
+        Object selected = page.evaluate("getSelection().toString()");
+
+        page.waitForCondition(() -> {
+            new PageReader(page).returnsToTheTab();
+            return !lastCheck.getAttribute("datetime").equals(earlier);
+        });
+
+        assertThat(page.evaluate("getSelection().toString()"))
+                .isEqualTo(selected)
+                .asString()
+                .contains("refused");
+    }
+
+    @Test
     void theDetailsOfATcpServiceHaveTheLineForAContainer() {
         Page page = open(sidecar).page();
 
@@ -335,6 +378,8 @@ class PageIT {
         shows(cell(page, "site.example", "n2"), "serves");
         sheet.getByLabel("What").selectOption("service site.example");
         press(sheet, "Drain").click();
+        shows(sheet.locator(".said"), "with “Drain anyway” it is drained");
+        assertThat(sheet.locator(".said").innerText()).doesNotContain("--");
         press(sheet, "Drain anyway").click();
         shows(cell(page, "site.example", "n2"), "drained");
         press(sheet, "End drain of site.example").click();
@@ -356,6 +401,13 @@ class PageIT {
         dialog.getByLabel("Token").fill("wrong");
         press(dialog, "Go on").click();
         shows(dialog, "not accepted");
+        dialog.getByLabel("Token").fill("“s3cret”");
+        press(dialog, "Go on").click();
+        page.waitForCondition(() -> dialog.getByLabel("Token").inputValue().isEmpty());
+        shows(dialog, "not accepted");
+        assertThat(page.evaluate("sessionStorage.length"))
+                .as("no refused token outlives a reload")
+                .isEqualTo(0);
         dialog.getByLabel("Token").fill("s3cret");
         page.keyboard().press("Enter");
         page.waitForCondition(() -> Boolean.TRUE.equals(page.evaluate("window.done")));
@@ -399,7 +451,8 @@ class PageIT {
 
         shows(page.locator("#away"), "Last seen at");
         shows(page.locator("#live"), "No answer");
-        shows(cell(page, "site.example", "n1"), "serves");
+        shows(cell(page, "site.example", "n1"), "? unknown");
+        shows(cell(page, "site.example", "n1"), "last seen: serves");
         withToken.start();
         gone(page.locator("#away"));
         shows(page.locator("#live"), "Live");

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.blackbox.Chromium;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.InternalErrors;
+import org.bolabaden.outrider.blackbox.PageReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
@@ -176,6 +179,25 @@ class DemoIT {
                 .takeWhile(line -> !line.contains("backend_down"))
                 .anyMatch(line -> line.contains("wiki.local has no router in Traefik"));
         assertThat(wiki).contains(startedLate ? "no incident so far" : "uptime: 100.0 % in 24 hours");
+    }
+
+    @Test
+    @Tag("long")
+    void theKillThatItSuggestsShowsOnThePageWithTheSiteTheNodeTheCauseAndTheFix() throws IOException {
+        assumeTrue(Chromium.installed(), "no Chromium on this machine: install chromium-headless-shell");
+        start(List.of(TraefikProcess.program(), Programs.need("haproxy", "haproxy")));
+        await().atMost(TIMEOUT.multipliedBy(2)).until(() -> printed().contains("Ctrl-C"));
+        try (Chromium chromium = new Chromium()) {
+            PageReader reader = PageReader.at(chromium, 9181, "").awaits("All is well");
+
+            type("kill");
+
+            reader.reads("#troubles", "demo exited with code 137");
+            assertThat(reader.page().locator("#troubles").innerText())
+                    .contains("demo.local", "node1", "→ ", "docker logs");
+            reader.reads("#matrix [aria-label^='demo.local on node1']", "✕ crashed")
+                    .awaits("All is well");
+        }
     }
 
     @Test

@@ -68,15 +68,28 @@ public class HistoryResource {
      * Lists the ongoing incidents, then the most recently ended ones.
      *
      * @param about a service or a node; absent for all
+     * @param search words that each incident must have
+     * @param skip how many incidents to leave out at the beginning
      */
     @GET
     @Path("/incidents")
     @APIResponse(responseCode = "200", description = "The incidents")
-    @APIResponse(responseCode = "400", description = "The limit is out of range")
+    @APIResponse(responseCode = "400", description = "The limit or the number to skip is out of range")
     @APIResponse(responseCode = "404", description = "No such service or node")
     public List<Incident> incidents(
-            @QueryParam("about") Optional<String> about, @QueryParam("limit") @DefaultValue("50") int limit) {
-        return stages.history().incidents(about.map(this::fullName), checked(limit));
+            @QueryParam("about") Optional<String> about,
+            @QueryParam("search") Optional<String> search,
+            @QueryParam("skip") @DefaultValue("0") int skip,
+            @QueryParam("limit") @DefaultValue("50") int limit) {
+        if (skip < 0) {
+            throw new BadRequestException("skip is " + skip + ", expected 0 or more");
+        }
+        return stages
+                .history()
+                .incidents(about.map(this::fullName), search.orElse(""), (long) skip + checked(limit))
+                .stream()
+                .skip(skip)
+                .toList();
     }
 
     private static int checked(int limit) {

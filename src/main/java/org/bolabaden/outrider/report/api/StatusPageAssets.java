@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The files of the status page, as they are on the class path; each is read once.
  *
  * <p>The page is needed during outages, perhaps on a phone, with the rest of the network gone. So it has no framework
- * and no build step, is under 100 kB, and loads nothing from elsewhere. Events only tell it what to fetch again, so
+ * and no build step, is under 150 kB, and loads nothing from elsewhere. Events only tell it what to fetch again, so
  * that the API stays the only source of truth.
  */
 @ApplicationScoped

@@ -48,6 +48,7 @@ public final class HistoryRecordingStage implements Stage {
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
     static final long INCIDENT_BYTES = 2_000_000;
     private static final int MAX_UNWRITTEN = 5_000;
+    private static final int READ_MORE = 16;
     private static final String OPEN = "open.json";
 
     private final Path directory;
@@ -261,6 +262,25 @@ public final class HistoryRecordingStage implements Stage {
      * incidents.
      */
     public List<Incident> incidents(Optional<String> about, int limit) {
+        return incidents(about, "", limit);
+    }
+
+    /** Returns the first of those incidents that have all words of the search. */
+    public List<Incident> incidents(Optional<String> about, String search, long limit) {
+        // How many must be read is known only after the search, and after the crashes of loops are left out.
+        for (long read = limit; ; read *= READ_MORE) {
+            List<Incident> newest = newest(about, read);
+            List<Incident> found = Incident.withoutCrashesOfLoops(newest).stream()
+                    .filter(incident -> incident.hasWords(search))
+                    .limit(limit)
+                    .toList();
+            if (found.size() == limit || newest.size() < read) {
+                return found;
+            }
+        }
+    }
+
+    private List<Incident> newest(Optional<String> about, long limit) {
         List<Incident> recent;
         synchronized (this) {
             recent = Stream.concat(open.lasting().stream(), unwritten.reversed().stream())
@@ -272,12 +292,13 @@ public final class HistoryRecordingStage implements Stage {
         List<Incident> kept = journal.newestFirst(about.orElse(""))
                 .flatMap(line -> JsonRecordCodec.readIfValid(line, Incident.class).stream())
                 .filter(matches)
-                .limit(limit)
-                .toList();
-        return Incident.withoutCrashesOfLoops(Stream.concat(recent.stream().filter(matches), kept.stream())
                 .distinct()
                 .limit(limit)
-                .toList());
+                .toList();
+        return Stream.concat(recent.stream().filter(matches), kept.stream())
+                .distinct()
+                .limit(limit)
+                .toList();
     }
 
     /**

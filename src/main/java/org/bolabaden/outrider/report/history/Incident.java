@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -69,6 +70,14 @@ public record Incident(
 
     String key() {
         return kind + " " + subject;
+    }
+
+    /** Returns true if each word is in its text, its cause, its names or its beginning, in any letter case. */
+    boolean hasWords(String search) {
+        String all = String.join(
+                        " ", text, why, kind, subject, node.orElse(""), String.join(" ", services), began.toString())
+                .toLowerCase(Locale.ROOT);
+        return Stream.of(search.toLowerCase(Locale.ROOT).split("\\s+", -1)).allMatch(all::contains);
     }
 
     /** Returns the incident after its cause was seen again. The description changes only if the cause got worse. */

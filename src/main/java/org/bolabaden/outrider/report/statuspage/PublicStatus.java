@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +14,8 @@ import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.HtmlEscaper;
 
-/** The public status, rendered as a page, as JSON and as badges. */
-record PublicStatus(String title, List<Row> services) {
+/** The public status at one time, rendered as a page, as JSON and as badges. */
+record PublicStatus(String title, List<Row> services, Instant at) {
     // The width of one letter in a badge, enough for Verdana at 11 px.
     private static final int LETTER = 7;
     private static final int MARGIN = 12;
@@ -99,14 +101,17 @@ record PublicStatus(String title, List<Row> services) {
         return """
                 <!doctype html>
                 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-                <title>%1$s</title><link rel="icon" href="data:,"><link rel="stylesheet" href="style.css"></head>
+                <title>%1$s</title><link rel="icon" href="data:,"><link rel="stylesheet" href="style.css">
+                <script type="module" src="public.js"></script></head>
                 <body><main class="public"><h1>%1$s</h1>
-                <section id="summary" data-is="%2$s"><h2 id="headline">%3$s</h2></section><ul>%4$s</ul></main></body></html>
+                <section id="summary" data-is="%2$s"><h2 id="headline">%3$s</h2>
+                <p class="quiet">As of <time datetime="%5$s">%5$s</time></p></section><ul>%4$s</ul></main></body></html>
                 """.formatted(
                         HtmlEscaper.text(title),
                         worst().word(),
                         headline(),
-                        services.stream().map(Row::html).collect(Collectors.joining()));
+                        services.stream().map(Row::html).collect(Collectors.joining()),
+                        at.truncatedTo(ChronoUnit.SECONDS));
     }
 
     String json() {

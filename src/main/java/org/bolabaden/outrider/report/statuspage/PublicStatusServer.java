@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -114,7 +115,9 @@ public final class PublicStatusServer implements Stage {
                 .putHeader("Cache-Control", "public, max-age=10")
                 .putHeader("Access-Control-Allow-Origin", "*")
                 .putHeader("Allow", "GET, HEAD")
-                .putHeader("Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src data:")
+                .putHeader(
+                        "Content-Security-Policy",
+                        "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .end(response.body);
     }
@@ -141,12 +144,13 @@ public final class PublicStatusServer implements Stage {
                             200, "image/svg+xml", row(name).badge(badge.group(1).equals("uptime"))));
         }
         Supplier<PublicStatus> status =
-                () -> new PublicStatus(shown.title(), names.map(this::row).toList());
+                () -> new PublicStatus(shown.title(), names.map(this::row).toList(), Instant.now());
         return switch (path) {
             case "/" -> Optional.of(new Response(200, "text/html", status.get().html()));
             case "/status.json" ->
                 Optional.of(new Response(200, "application/json", status.get().json()));
-            case "/style.css" -> Optional.of(new Response(200, "text/css", style()));
+            case "/style.css" -> Optional.of(new Response(200, "text/css", file(path)));
+            case "/public.js", "/dom.js" -> Optional.of(new Response(200, "text/javascript", file(path)));
             default -> Optional.empty();
         };
     }
@@ -155,8 +159,8 @@ public final class PublicStatusServer implements Stage {
         return new PublicStatus.Row(name, history.condition(name), history.ofService(name));
     }
 
-    private static String style() {
-        try (InputStream in = Objects.requireNonNull(PublicStatusServer.class.getResourceAsStream("/page/style.css"))) {
+    private static String file(String path) {
+        try (InputStream in = Objects.requireNonNull(PublicStatusServer.class.getResourceAsStream("/page" + path))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -10,7 +10,7 @@ import java.net.Socket;
 public final class ForwardedPort implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
 
-    ForwardedPort(NamespaceSockets sockets, InetSocketAddress target) throws IOException {
+    public ForwardedPort(NamespaceSockets sockets, InetSocketAddress target) throws IOException {
         Thread.startVirtualThread(() -> {
             try {
                 while (true) {

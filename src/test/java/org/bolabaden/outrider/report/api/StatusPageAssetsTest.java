@@ -67,6 +67,6 @@ class StatusPageAssetsTest {
                     .as("%s", source)
                     .doesNotContain("http:", "https:", "//cdn");
         }
-        assertThat(total).isLessThan(100_000);
+        assertThat(total).isLessThan(150_000);
     }
 }

@@ -78,6 +78,9 @@ final class PassthroughServiceJson {
                 Optional.empty(),
                 details.failing(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

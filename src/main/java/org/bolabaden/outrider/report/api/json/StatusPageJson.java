@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.RegistrySection;
@@ -16,12 +18,17 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.gone.GoneReason;
+import org.bolabaden.outrider.fleet.gone.GoneService;
+import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
@@ -71,6 +78,7 @@ public final class StatusPageJson {
      * @param hours with {@code uptime}: the last day, as in {@link Uptime}
      * @param discovered present for a site of Traefik's labels, whose checks tell nothing of the application's speed
      * @param label how the page names a wildcard host, such as {@code *.apps.example.org}
+     * @param crashed for each node whose copy has crashed and is no backend any more, what Docker says of it
      */
     record Row(
             String name,
@@ -86,7 +94,8 @@ public final class StatusPageJson {
             Optional<Double> uptime,
             Optional<Traffic> traffic,
             Optional<Boolean> discovered,
-            Optional<String> label) {}
+            Optional<String> label,
+            Optional<Map<String, String>> crashed) {}
 
     /**
      * One backend on the status page. {@code status}, {@code state} and {@code weight} are as in
@@ -106,6 +115,10 @@ public final class StatusPageJson {
      * @param failing why requests fail there, whatever its checks say
      * @param server its name in a followed HAProxy
      * @param withheld what Outrider would do to it now, were it not in a dry run
+     * @param servesItsNode present if it stands by here only because it is another node's copy, and that node's
+     *     Outrider reports no fault of it or of the proxies there
+     * @param share the percentage of its usual share of the clients that the plan leaves it; absent if it has all
+     * @param reduced why it has only that share
      */
     record Cell(
             String backend,
@@ -125,7 +138,10 @@ public final class StatusPageJson {
             Optional<Integer> responseMicros,
             Optional<String> failing,
             Optional<String> server,
-            Optional<String> withheld) {}
+            Optional<String> withheld,
+            Optional<Boolean> servesItsNode,
+            Optional<Integer> share,
+            Optional<String> reduced) {}
 
     /**
      * Returns the data for the status page.
@@ -143,6 +159,7 @@ public final class StatusPageJson {
                 stages.proxies(),
                 EventMutingRules.planned(stages.services(), stages.drains().inForce(), Instant.now()),
                 BackendTrafficDetails.of(stages),
+                crashedCopies(stages.plan()),
                 latency);
         return new Page(
                 stages.settings().node().value(),
@@ -162,6 +179,15 @@ public final class StatusPageJson {
                 overview.nodes());
     }
 
+    private static Map<ServiceName, Map<String, String>> crashedCopies(Plan plan) {
+        return PlannedRouting.of(plan).gone().all().stream()
+                .filter(gone -> gone.note().reason() == GoneReason.CRASHED && !gone.isEnded() && !gone.drained())
+                .collect(Collectors.groupingBy(
+                        GoneService::service,
+                        Collectors.toMap(
+                                gone -> gone.node().value(), gone -> gone.note().why(), (first, _) -> first)));
+    }
+
     /** Makes the rows of one page. */
     private record Rows(
             Stages stages,
@@ -170,6 +196,7 @@ public final class StatusPageJson {
             BackendsReceivingTraffic proxies,
             EventMutingRules planned,
             BackendTrafficDetails.Source details,
+            Map<ServiceName, Map<String, String>> crashed,
             boolean latency) {
         List<Row> of(Plan plan, Predicate<Service> requested) {
             return Stream.concat(
@@ -199,7 +226,8 @@ public final class StatusPageJson {
                     uptime.day(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    Optional.ofNullable(crashed.get(passthrough.service().name())));
         }
 
         private Row row(ServicePlan plan) {
@@ -224,7 +252,8 @@ public final class StatusPageJson {
                     service.route()
                             .map(DiscoveredRoute::host)
                             .filter(ClaimedHost::isPattern)
-                            .map(host -> service.name().value().replace(host.sample(), host.text())));
+                            .map(host -> service.name().value().replace(host.sample(), host.text())),
+                    Optional.ofNullable(crashed.get(service.name())));
         }
 
         /**
@@ -278,7 +307,27 @@ public final class StatusPageJson {
                     traffic.responseMicros(),
                     traffic.failing(),
                     server.backend().followed().map(FollowedServer::name),
-                    served.withheld(server));
+                    served.withheld(server),
+                    Optional.of(true).filter(_ -> servesItsNode(server)),
+                    server.share().map(share -> share.percent().points()),
+                    server.share().map(ReducedWeight::evidence));
+        }
+
+        /** Each node serves its own copy first. A backup and a copy without the turn stand by at every node. */
+        private boolean servesItsNode(ServerPlan server) {
+            Backend backend = server.backend();
+            return server.role() == ServerPlan.Role.FALLBACK
+                    && server.weight().value() > 0
+                    && !backend.isBackup()
+                    && backend.followed().isEmpty()
+                    && stages.peers()
+                            .fleet()
+                            .of(backend.node())
+                            .filter(Peer::up)
+                            .flatMap(Peer::lastReport)
+                            .filter(report -> report.deadProxies().isEmpty()
+                                    && !report.notUp().containsKey(backend.id()))
+                            .isPresent();
         }
     }
 }
