@@ -71,7 +71,7 @@ import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.stages.TraefikDrainProgress;
 import org.bolabaden.outrider.report.statuspage.PublicStatusServer;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
-import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.names.SiteNameLookup;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
@@ -352,7 +352,7 @@ class SidecarWiring {
                         discovery.healthyRoutes()::misrouted,
                         discovery::labelFaults,
                         new MissingDnsRecordCheck(
-                                HostResolver.Lookup.ofTheMachine(),
+                                SiteNameLookup.ofTheMachine(),
                                 lookup -> resolving.executeBlocking(Executors.callable(lookup), false),
                                 overview::judgeSoon)),
                 certificates.served(),

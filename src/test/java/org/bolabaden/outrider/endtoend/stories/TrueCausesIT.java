@@ -3,9 +3,15 @@ package org.bolabaden.outrider.endtoend.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.bolabaden.outrider.acceptance.PublicDns;
+import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetWithCa;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +61,27 @@ class TrueCausesIT {
                                     "2 sites are down: blog.example.org and wiki.example.org, because the certificate of alder is not trusted here"))
                     .contains("discovery.ca_file")
                     .doesNotContain("docker ps", "Look at its backends");
+        }
+    }
+
+    @Test
+    void aNameWithoutARecordIsFoundAlthoughTheSearchListLeadsToAWildcard() throws IOException {
+        try (FleetWithCa world = new FleetWithCa(directory, 1)) {
+            FleetNode alder = world.fleet.node(1);
+            Files.writeString(directory.resolve("resolv.conf"), "search example.org\n", StandardOpenOption.APPEND);
+            world.serveShop("gone.example.org");
+            world.letOrder(alder);
+            String update = "server %s\nupdate add *.org.example.org 1 A %s\nsend\n"
+                    .formatted(PublicDns.ADDRESS, alder.publicAddress());
+            List<String> nsupdate = List.of(
+                    "nsupdate",
+                    "-k",
+                    world.dns.key().toString(),
+                    alder.write("update", update).toString());
+            assertThat(Commands.on(world.fleet, "internet", nsupdate).exit()).isZero();
+            world.fleet.start();
+
+            Reports.awaitOutput(alder, "status", "gone.example.org", "no address in DNS");
         }
     }
 }

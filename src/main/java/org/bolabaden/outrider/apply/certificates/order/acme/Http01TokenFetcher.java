@@ -19,6 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.names.SiteNameLookup;
 
 /**
  * Fetches an HTTP-01 token as a CA does: on port 80, and after a redirect by HTTPS without verifying the
@@ -51,7 +52,7 @@ public record Http01TokenFetcher(VertxHttpClient http, HostResolver.Lookup looku
     public static Http01TokenFetcher ofTheMachine(Vertx vertx) {
         return new Http01TokenFetcher(
                 new VertxHttpClient(vertx, DEADLINE, MAX_RESPONSE),
-                HostResolver.Lookup.ofTheMachine(),
+                SiteNameLookup.ofTheMachine(),
                 HTTP,
                 Duration.ofSeconds(15));
     }
