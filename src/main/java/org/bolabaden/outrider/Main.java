@@ -5,6 +5,7 @@ import org.bolabaden.outrider.cli.ArgumentEncodingFix;
 import org.bolabaden.outrider.cli.CommandLineInterface;
 import org.bolabaden.outrider.config.registry.LocalHostnameReader;
 import org.bolabaden.outrider.support.names.JdkDnsCacheDisabler;
+import org.bolabaden.outrider.support.process.LibcMessages;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
 /** The entry point of the program. */
@@ -14,6 +15,7 @@ public final class Main {
 
     /** Runs one command and exits with its exit code. Without a command, it runs the sidecar. */
     public static void main(String... args) {
+        LibcMessages.keepEnglish();
         JdkDnsCacheDisabler.switchOff(LocalHostnameReader.read().value());
         PemFiles.skipKeyDerivation();
         System.exit(CommandLineInterface.execute(ArgumentEncodingFix.asTyped(args)));

@@ -1,14 +1,17 @@
 package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -240,5 +243,21 @@ class CommandLineIT {
 
         assertThat(ended.exit()).isEqualTo(2);
         assertThat(ended.err()).contains("typo", "directory").doesNotContain("sidecar");
+    }
+
+    @Test
+    void theCLibrarysMessagesByWhichCausesAreToldApartAreNotTranslated() throws Exception {
+        List<String> german = List.of("env", "LC_ALL=C.UTF-8", "LANGUAGE=de");
+        Path file = Files.writeString(directory.resolve("file"), "").resolve("below");
+        assumeTrue(
+                Artefact.ended(Stream.concat(german.stream(), Stream.of("cat", file.toString()))
+                                .toList())
+                        .err()
+                        .contains("kein Verzeichnis"),
+                "this machine's C library does not translate its messages");
+
+        Artefact.Ended lint = Artefact.through(german, file, "lint");
+
+        assertThat(lint.out() + lint.err()).contains("Not a directory");
     }
 }
