@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders from a Pebble that is as slow as ZeroSSL, or as strict about account binding as Google. */
 @Tag("slow")
@@ -53,9 +55,13 @@ class OtherCasTest {
     }
 
     private void start(String... hosts) throws Exception {
-        String api = "api: {listen: '127.0.0.1:%d'}".formatted(httpPort - 11);
+        startWithTheChallengeAt(httpPort, hosts);
+    }
+
+    private void startWithTheChallengeAt(int port, String... hosts) throws Exception {
+        String api = "api: {listen: '127.0.0.1:%d'}".formatted(port - 11);
         node = new OrderingNode("alder", directory, vertx, named.port(), SITE, pebble.settings(), api);
-        node.httpPort = httpPort;
+        node.httpPort = port;
         node.serve(List.of(hosts));
         node.start();
     }
@@ -149,6 +155,16 @@ class OtherCasTest {
         front.validating = false;
 
         awaitCertificateOfTheFirstOrder();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pending", "processing"})
+    void theReasonOfACaThatKeepsTryingIsShown(String status) throws Exception {
+        front.failedAs = Optional.of(status);
+        startWithTheChallengeAt(FreePorts.next(), SITE);
+
+        assertThat(awaitEvent("certificate_order_failed"))
+                .contains("the CA refused (connection)", "connection refused");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
@@ -38,6 +39,8 @@ public final class AcmeOrder {
     private static final Duration MAX_VALIDATION = Duration.ofMinutes(5);
     // No other order goes on meanwhile, so a slower certificate is collected later.
     private static final Duration MAX_ISSUANCE = Duration.ofSeconds(90);
+    // A CA that has noted an error and keeps trying gets this long, so that one lost packet costs no order.
+    private static final Duration OWN_RETRY = Duration.ofSeconds(5);
     private static final String STILL_ASKED = "this node keeps asking the CA for the result of this request";
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
@@ -140,15 +143,37 @@ public final class AcmeOrder {
         Deadline deadline = Deadline.after(MAX_VALIDATION);
         try {
             for (Challenge challenge : challenges) {
-                if (challenge.getStatus() == Status.PENDING) {
-                    challenge.trigger();
-                }
-                await(challenge, Status.VALID, challenge::getError, Kind.REFUSED, deadline);
+                validate(challenge, deadline);
             }
             await(order, Status.READY, order::getError, Kind.REFUSED, deadline);
         } catch (AcmeException | RuntimeException failed) {
             throw session.failure(failed, Kind.REFUSED);
         }
+    }
+
+    /**
+     * Some CAs, such as step-ca, do not end a failed challenge, and only note the error in it. A new request makes them
+     * try again (RFC 8555, 8.2).
+     */
+    private void validate(Challenge challenge, Deadline deadline)
+            throws AcmeException, OrderException, InterruptedException {
+        if (challenge.getStatus() == Status.PENDING || hasFailedSoFar(challenge)) {
+            challenge.trigger();
+        }
+        poll(challenge, () -> isDecided(challenge) || hasFailedSoFar(challenge), deadline);
+        poll(challenge, () -> !hasFailedSoFar(challenge), Deadline.after(OWN_RETRY));
+        if (hasFailedSoFar(challenge)) {
+            throw AcmeErrorTranslator.refused(challenge.getError().orElseThrow(), Kind.REFUSED, Duration.ZERO);
+        }
+        await(challenge, Status.VALID, challenge::getError, Kind.REFUSED, deadline);
+    }
+
+    private static boolean isDecided(Challenge challenge) {
+        return challenge.getStatus() == Status.VALID || challenge.getStatus() == Status.INVALID;
+    }
+
+    private static boolean hasFailedSoFar(Challenge challenge) {
+        return !isDecided(challenge) && challenge.getError().isPresent();
     }
 
     /**
@@ -228,8 +253,6 @@ public final class AcmeOrder {
         }
     }
 
-    // This polls by itself, because acme4j's waiting compares the CA's clock with this node's and fails when
-    // they differ.
     private void await(
             PollableResource resource,
             Status desired,
@@ -237,12 +260,19 @@ public final class AcmeOrder {
             Kind reached,
             Deadline deadline)
             throws AcmeException, OrderException, InterruptedException {
+        poll(resource, () -> resource.getStatus() == desired || resource.getStatus() == Status.INVALID, deadline);
+        requireNotInvalid(resource, problem);
+        if (resource.getStatus() != desired) {
+            throw new OrderException(reached, "the CA is still processing the request", STILL_ASKED, Duration.ZERO);
+        }
+    }
+
+    // This polls by itself, because acme4j's waiting compares the CA's clock with this node's and fails when
+    // they differ.
+    private void poll(PollableResource resource, BooleanSupplier done, Deadline deadline)
+            throws AcmeException, InterruptedException {
         Duration pause = FIRST_PAUSE;
-        while (resource.getStatus() != desired) {
-            requireNotInvalid(resource, problem);
-            if (deadline.hasPassed()) {
-                throw new OrderException(reached, "the CA is still processing the request", STILL_ASKED, Duration.ZERO);
-            }
+        while (!done.getAsBoolean() && !deadline.hasPassed()) {
             Thread.sleep(pause);
             resource.fetch();
             pause = TimeMinMax.min(MAX_PAUSE, session.retryAfter().orElse(pause.multipliedBy(2)));

@@ -45,6 +45,9 @@ public final class CaFront implements AutoCloseable {
     public volatile Optional<String> completedAs = Optional.empty();
     /** Whether validations seem to go on although Pebble has finished them. */
     public volatile boolean validating;
+    /** The status that a failed challenge shows beside its error; empty for the true one. */
+    public volatile Optional<String> failedAs = Optional.empty();
+
     /** Gives the type of the problem with which a request for an account is refused. */
     public volatile Function<JsonNode, Optional<String>> accountPolicy = _ -> Optional.empty();
 
@@ -151,6 +154,8 @@ public final class CaFront implements AutoCloseable {
             completedAs.ifPresent(other -> resource.put("status", other).remove("certificate"));
         } else if (validating && step.equals(ORDER) && status.equals("ready")) {
             resource.put("status", "pending");
+        } else if (resource.has("token") && status.equals("invalid")) {
+            failedAs.ifPresent(other -> resource.put("status", other));
         }
         return resource.toString();
     }
