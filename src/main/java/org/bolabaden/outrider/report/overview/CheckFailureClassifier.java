@@ -32,7 +32,8 @@ public final class CheckFailureClassifier {
         }
         return switch (reason.kind().equals(FailureReason.Kind.TLS) ? reason.detail() : "") {
             case "untrusted" -> Optional.of(NonBackendCheckFailure.UNTRUSTED_CERTIFICATE);
-            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
+            case "expired", "expires_soon" -> Optional.of(NonBackendCheckFailure.OUTDATED_CERTIFICATE);
+            case "not_yet_valid" -> Optional.of(NonBackendCheckFailure.FUTURE_CERTIFICATE);
             case "name_mismatch" -> Optional.of(NonBackendCheckFailure.OTHER_NAME_IN_CERTIFICATE);
             default -> Optional.empty();
         };

@@ -11,6 +11,9 @@ public enum NonBackendCheckFailure {
     OUTDATED_CERTIFICATE(
             "the certificate of %s is out of date",
             "Renew it. If its validity dates are right, correct" + " this node's clock."),
+    FUTURE_CERTIFICATE(
+            "the certificate of %s is not valid yet by this node's clock",
+            "Correct this node's clock, which may be behind. If it is right, check the clock of the certificate's issuer."),
     OTHER_NAME_IN_CERTIFICATE(
             "the certificate of %s is for another name", "Give it a certificate that covers the requested name."),
     UNREADABLE_FILE(
@@ -40,7 +43,10 @@ public enum NonBackendCheckFailure {
 
     /** Returns true if the certificate that the host shows is to blame. */
     public boolean isOfCertificate() {
-        return this == UNTRUSTED_CERTIFICATE || this == OUTDATED_CERTIFICATE || this == OTHER_NAME_IN_CERTIFICATE;
+        return this == UNTRUSTED_CERTIFICATE
+                || this == OUTDATED_CERTIFICATE
+                || this == FUTURE_CERTIFICATE
+                || this == OTHER_NAME_IN_CERTIFICATE;
     }
 
     String remedy() {

@@ -4,9 +4,12 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
@@ -35,6 +38,13 @@ public final class AcmeErrorTranslator {
         String ca = "the CA at " + directory.getAuthority();
         return switch (thrown) {
             case AcmeServerException refusal -> refused(refusal.getProblem(), reached, retryAfter);
+            case SSLHandshakeException early
+            when isNotYetValid(early) ->
+                new OrderException(
+                        reached,
+                        ca + " shows a certificate that is not valid yet by this node's clock",
+                        "correct this node's clock",
+                        retryAfter);
             case SSLHandshakeException untrusted ->
                 new OrderException(
                         reached,
@@ -60,6 +70,11 @@ public final class AcmeErrorTranslator {
                                 retryAfter)
                         : of(thrown.getCause(), directory, reached, retryAfter);
         };
+    }
+
+    private static boolean isNotYetValid(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(CertificateNotYetValidException.class::isInstance);
     }
 
     /**
