@@ -236,10 +236,13 @@ public final class DockerContainerWatcher implements Stage {
             }
             return;
         }
+        Instant happened = Collections.min(List.of(time(event), clock.instant()));
+        if (action.equals("destroy")) {
+            pruned.destroyed(happened);
+        }
         if (action.equals("prune")) {
-            Instant ended = Collections.min(List.of(time(event), clock.instant()));
             list(api, version);
-            pruned.pruned(ended);
+            pruned.pruned(happened);
             publish();
             return;
         }

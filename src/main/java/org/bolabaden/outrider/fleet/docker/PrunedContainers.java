@@ -19,14 +19,16 @@ import java.util.Set;
 final class PrunedContainers {
     // A container that is removed this soon after its stop was stopped for that, as by 'compose down'.
     private static final Duration STOPPED_FOR_IT = Duration.ofSeconds(15);
-    // The event of a prune follows its last removal at once. A removal itself may take seconds.
-    private static final Duration AFTER_THE_LAST = Duration.ofSeconds(1);
+    // By Docker's clock, the event of a prune follows its last removal within a millisecond. After a removal by another
+    // command it takes 180 ms or more. A removal itself may take seconds.
+    private static final Duration AFTER_THE_LAST = Duration.ofMillis(100);
     private static final Duration BETWEEN_REMOVALS = Duration.ofSeconds(5);
     private static final int MAX = 1_000;
 
     private Map<String, Stopped> stopped = Map.of();
     private final List<Container> lastRemovals = new ArrayList<>();
     private Instant removedAt = Instant.MIN;
+    private Instant destroyedAt = Instant.MIN;
     private boolean listedBefore;
     private final LinkedHashMap<String, ContainerState> byRequest = new LinkedHashMap<>();
 
@@ -69,9 +71,14 @@ final class PrunedContainers {
                 .forEach(one -> lastRemovals.add(one.container()));
     }
 
+    /** Takes the time of Docker's event of a removal. */
+    void destroyed(Instant at) {
+        destroyedAt = at;
+    }
+
     /** Takes Docker's event of a prune that has ended at that time. */
     void pruned(Instant at) {
-        if (!at.isAfter(removedAt.plus(AFTER_THE_LAST))) {
+        if (!at.isAfter(destroyedAt.plus(AFTER_THE_LAST)) && !at.isAfter(removedAt.plus(BETWEEN_REMOVALS))) {
             lastRemovals.forEach(this::remember);
         }
         lastRemovals.clear();

@@ -16,6 +16,8 @@ class PrunedContainersTest {
         "a slow prune of two,0 (web) (old);900 (old);904;904 prune,true",
         "a later rm,0 web;1 (web);900,false",
         "rm and then a prune,0 web;1 (web);900;903 prune,false",
+        "rm and at once a prune,0 web;1 (web);900;900.186 prune,false",
+        "a prune a millisecond after its removal,0 web;1 (web);900;900.001 prune,true",
         "compose down and a prune,0 web;1 (web);2;2 prune,false",
         "its successor,0 (web);900;900 prune;950 web,false"
     })
@@ -23,11 +25,12 @@ class PrunedContainersTest {
         PrunedContainers containers = new PrunedContainers();
         for (String step : steps.split(";", -1)) {
             String[] words = step.split(" ", 2);
-            Instant now = Instant.ofEpochSecond(Long.parseLong(words[0]));
+            Instant now = Instant.ofEpochMilli(Math.round(1_000 * Double.parseDouble(words[0])));
             JsonNode list = RemovedComposeContainerDetectorTest.list("db" + step.substring(words[0].length()));
             if (step.endsWith("prune")) {
                 containers.pruned(now);
             } else {
+                containers.destroyed(now);
                 containers.listed(
                         list,
                         ContainerStates.read(list, _ -> MissingNode.getInstance())
