@@ -8,11 +8,17 @@ import java.util.Optional;
  * @param goodReplicas the replicas that count for {@code min-replicas-to-write}; empty if it needs none
  * @param full whether it is above {@code maxmemory}, and may evict nothing
  * @param rejected how many connections it has rejected since its start
- * @param noRoom whether it is at {@code maxclients}, or has rejected a connection since its response before
+ * @param crowded whether its clients take three quarters of {@code maxclients} or more
+ * @param noRoom whether it is at {@code maxclients}, or is crowded and has rejected a connection since its response
+ *     before
  */
-public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full, long rejected, boolean noRoom) {
+public record WriteRefusalConditions(
+        Optional<Long> goodReplicas, boolean full, long rejected, boolean crowded, boolean noRoom) {
     public static final WriteRefusalConditions NONE =
-            new WriteRefusalConditions(Optional.empty(), false, Long.MAX_VALUE, false);
+            new WriteRefusalConditions(Optional.empty(), false, Long.MAX_VALUE, false, false);
+
+    // Before Redis 6.2, INFO does not show the limit.
+    private static final long DEFAULT_MAXCLIENTS = 10_000;
 
     public static WriteRefusalConditions parse(String info) {
         long max = number(info, "maxmemory").orElse(0L);
@@ -27,12 +33,17 @@ public record WriteRefusalConditions(Optional<Long> goodReplicas, boolean full, 
                 number(info, "min_slaves_good_slaves"),
                 full,
                 number(info, "rejected_connections").orElse(0L),
+                4 * clients >= 3 * number(info, "maxclients").orElse(DEFAULT_MAXCLIENTS),
                 number(info, "maxclients").filter(limit -> clients >= limit).isPresent());
     }
 
-    /** Clients that come and go keep the count just below the limit, so the rejections count too. */
+    /**
+     * Clients that come and go keep the count just below the limit, so the rejections count too. Far below the limit
+     * they do not, because Redis counts the refusals of its protected mode with them.
+     */
     WriteRefusalConditions after(WriteRefusalConditions earlier) {
-        return new WriteRefusalConditions(goodReplicas, full, rejected, noRoom || rejected > earlier.rejected);
+        return new WriteRefusalConditions(
+                goodReplicas, full, rejected, crowded, noRoom || (crowded && rejected > earlier.rejected));
     }
 
     private static Optional<Long> number(String info, String field) {

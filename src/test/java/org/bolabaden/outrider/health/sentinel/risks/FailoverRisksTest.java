@@ -567,14 +567,16 @@ class FailoverRisksTest {
                 .hasSize(down ? 1 : 0);
     }
 
-    @Test
-    void aPrimaryJustBelowItsLimitOfClientsIsDownOnlyWhileItRejectsMore() {
+    @ParameterizedTest
+    @CsvSource({"97,true", "5,false"})
+    void onlyAPrimaryJustBelowItsLimitOfClientsIsDownWhileItRejectsMore(int clients, boolean down) {
         assertThat(Stream.of(7, 9, 9).map(rejected -> {
-                    primaryInfo = primaryInfo.withLimits(
-                            WriteRefusalConditions.parse("rejected_connections:" + rejected + "\r\n"));
+                    primaryInfo = primaryInfo.withLimits(WriteRefusalConditions.parse(
+                            "#Clients\r\nconnected_clients:%d\r\nmaxclients:100\r\nrejected_connections:%d\r\n"
+                                    .formatted(clients, rejected)));
                     return readiness().risks().stream()
                             .anyMatch(risk -> risk.title().endsWith("refuses new clients"));
                 }))
-                .containsExactly(false, true, false);
+                .containsExactly(false, down, false);
     }
 }
