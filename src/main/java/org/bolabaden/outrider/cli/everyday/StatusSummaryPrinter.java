@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.cli.everyday;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,8 @@ import org.bolabaden.outrider.support.cause.Cause;
 record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
     private static final int MAX_ACTIONS = 50;
     private static final int MAX_CHOICES = 5;
+    private static final int MAX_WEAKENED = 5;
+    private static final int HALF = 50;
     private static final String ALL = "'outrider status --all'";
 
     /** Prints the status to a pipe or a file. Lines are not wrapped, so that they can be searched. */
@@ -85,7 +88,33 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
         return into -> table.printHead(into, causes);
     }
 
+    /** Prints the servers that pass their checks and have lost most of their weight, the weakest first. */
+    private void printWeakened(Terminal terminal) {
+        boolean dryRun = status.haproxy().observed().orElse(false);
+        List<Backend> weakened = services.stream()
+                .flatMap(service -> service.backends().stream())
+                .filter(backend -> !dryRun && hasLostMostWeight(backend))
+                .sorted(Comparator.comparing(backend -> backend.share().orElseThrow()))
+                .toList();
+        weakened.stream()
+                .limit(MAX_WEAKENED)
+                .forEach(backend -> terminal.say(terminal.doubtful("%s has %d %% of its weight"
+                                .formatted(
+                                        backend.server().orElse(backend.service() + "/" + backend.backend()),
+                                        backend.share().orElseThrow()))
+                        + ": " + backend.planReason()));
+        if (weakened.size() > MAX_WEAKENED) {
+            terminal.say(terminal.faint((weakened.size() - MAX_WEAKENED) + " more have lost most of their weight"));
+        }
+    }
+
+    private static boolean hasLostMostWeight(Backend backend) {
+        return backend.share().filter(percent -> percent < HALF).isPresent()
+                && backend.withheld().isEmpty();
+    }
+
     private void printHealthy(Terminal terminal) {
+        printWeakened(terminal);
         Set<String> blamed = blamed();
         Set<String> unverified = new HashSet<>(status.unverified().orElse(List.of()));
         List<Service> healthy = services.stream()

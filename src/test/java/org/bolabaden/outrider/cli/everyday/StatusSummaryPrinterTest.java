@@ -14,6 +14,8 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusSummaryPrinterTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,6 +38,10 @@ class StatusSummaryPrinterTest {
                 .collect(Collectors.joining(","));
         String services =
                 IntStream.range(0, 60).mapToObj(SERVICE::formatted).collect(Collectors.joining(",", "[", "]"));
+        return printed(wrong, services, size);
+    }
+
+    private static List<String> printed(String wrong, String services, AlternateScreen.Size size) throws Exception {
         PrintWriter out = new PrintWriter(new StringWriter());
         return new StatusSummaryPrinter(
                         ApiJsonMapper.read(JSON.readTree(STATUS.formatted(wrong)), StatusJson.Status.class),
@@ -48,6 +54,20 @@ class StatusSummaryPrinterTest {
         assertThat(lines(0, "", new AlternateScreen.Size(24, 80)))
                 .hasSize(3)
                 .endsWith("✓ 60 services are well; 'outrider status --all' lists every backend");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5,true", "50,false"})
+    void aServerThatHasLostMostOfItsWeightIsNamedWithTheReason(int share, boolean named) throws Exception {
+        String services = """
+                [{"name": "app", "serving": ["n1:80"], "backends": [{"backend": "n1:80", "server": "app/web1", "up": true,
+                  "share": %d, "plan_reason": "it is slow"}]}]
+                """.formatted(share);
+
+        List<String> lines = printed("", services, new AlternateScreen.Size(24, 80));
+
+        assertThat(lines.contains("app/web1 has " + share + " % of its weight: it is slow"))
+                .isEqualTo(named);
     }
 
     @Test
