@@ -62,6 +62,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     private final NonPrimarySessionCloser sessionCloser;
     private final HaproxyReconcileLoop reconcileLoop;
+    private final HaproxyConfigLocator files;
     private final PassiveChecks passiveChecks;
     private final BackendSessionCounter sessions;
     private final Set<RegistrySection> unrendered;
@@ -97,11 +98,12 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         MasterSocketLocator masters = new MasterSocketLocator(master, HaproxyProcessTree.OF_THIS_MACHINE);
         sessionCloser = new NonPrimarySessionCloser(
                 runtime, masters, limitEnforcer, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
+        files = new HaproxyConfigLocator(
+                settings.haproxy().config(),
+                ours.stream().map(NodeSettings.Template::output).toList());
         reconcileLoop = new HaproxyReconcileLoop(
                 runtime,
-                new HaproxyConfigLocator(
-                        settings.haproxy().config(),
-                        ours.stream().map(NodeSettings.Template::output).toList()),
+                files,
                 ServerOverridesBeforeRestart.in(settings.stateDir(), upgraded, events),
                 events,
                 listeners.metrics(),
@@ -276,7 +278,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */
     private Stream<Cause> differences(Instant now) {
         return Stream.concat(
-                managed().causes(now),
+                Stream.concat(files.tooLarge(now).stream(), managed().causes(now)),
                 reconcileLoop.snapshot().stream().flatMap(snapshot -> ConfigMismatchWarnings.of(snapshot, now)));
     }
 

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.BackendSettings;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -32,6 +36,7 @@ public final class HaproxyConfigLocator {
     private final HaproxyCommandLineReader commandLine;
     private Optional<WorkerInfo> worker = Optional.empty();
     private Instant started = Instant.EPOCH;
+    private volatile long refusedBytes;
 
     /**
      * The configuration that was found.
@@ -65,6 +70,27 @@ public final class HaproxyConfigLocator {
         return !outputs.isEmpty();
     }
 
+    /** Returns the note that the worker's files were not read because of their size. Any thread may call it. */
+    public Optional<Cause> tooLarge(Instant now) {
+        return Optional.of(refusedBytes)
+                .filter(bytes -> bytes > 0)
+                .map(bytes -> new Cause(
+                        CauseKind.UNREAD,
+                        "haproxy.cfg",
+                        Condition.WELL,
+                        "haproxy.cfg is too large to be read",
+                        "",
+                        String.format(
+                                Locale.ROOT,
+                                "HAProxy's files have %,d bytes, and the limit is %d MiB, so Outrider knows only what the socket shows",
+                                bytes,
+                                MAX_HAND_WRITTEN >> 20),
+                        "Move long lists into map or ACL files, and reload HAProxy.",
+                        now,
+                        Cause.About.CONFIGURATION,
+                        List.of()));
+    }
+
     /** Reads the worker's configuration files from disk. */
     public Found read(WorkerInfo current) {
         follow(current);
@@ -79,6 +105,7 @@ public final class HaproxyConfigLocator {
         // In a container, a HAProxy that has started anew gives its worker the same pid again.
         if (worker.filter(current::continues).isEmpty()) {
             started = Instant.now().minusSeconds(current.uptimeSeconds());
+            refusedBytes = 0;
         }
         worker = Optional.of(current);
     }
@@ -184,12 +211,13 @@ public final class HaproxyConfigLocator {
         return files;
     }
 
-    private static void requireReadableSize(List<Path> files) throws IOException {
+    private void requireReadableSize(List<Path> files) throws IOException {
         long size = 0;
         for (Path file : files) {
             size += Files.size(file);
         }
         if (size > MAX_HAND_WRITTEN) {
+            refusedBytes = size;
             throw new IOException("HAProxy's files have " + size + " bytes");
         }
     }
