@@ -69,7 +69,8 @@ final class ParsedTemplate {
         builder.addLocator(files);
         builder.addValueResolver(new TemplateVariableLookup());
         ValueResolver methods = new ReflectionValueResolver();
-        builder.addValueResolver(new StringSizeGuard(methods, limits, tracker));
+        builder.addValueResolver(new StringSizeGuard(new StringTimeGuard(methods, tracker), limits, tracker));
+        builder.addValueResolver(new StringTimeGuard(methods, tracker));
         builder.addValueResolver(methods);
         builder.addValueResolver(quoting("haproxy", ProxyConfigQuoting::haproxy));
         builder.addValueResolver(quoting("yaml", ProxyConfigQuoting::yaml));

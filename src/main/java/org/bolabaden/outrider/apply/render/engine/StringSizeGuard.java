@@ -16,6 +16,12 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderLimitTr
         implements ValueResolver {
     private static final Set<String> GROWING = Set.of("repeat", "indent", "concat", "replace", "replaceAll");
 
+    /** Comes before the guard of time, which takes the same calls. */
+    @Override
+    public int getPriority() {
+        return methods.getPriority() + 1;
+    }
+
     @Override
     public boolean appliesTo(EvalContext call) {
         return call.getBase() instanceof String

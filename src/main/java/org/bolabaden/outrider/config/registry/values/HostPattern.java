@@ -66,10 +66,23 @@ public record HostPattern(String text) {
         if (text.equals(EVERY) || other.text.equals(EVERY)) {
             return true;
         }
+        if (endsOtherwiseThan(other)) {
+            return false;
+        }
         String[] ours = text.split("\\.", -1);
         String[] theirs = other.text.split("\\.", -1);
         return ours.length == theirs.length
                 && IntStream.range(0, ours.length).allMatch(at -> mayBeEqual(ours[at], theirs[at]));
+    }
+
+    /** Tells most pairs apart without a regular expression, because each wildcard is compared with all others. */
+    private boolean endsOtherwiseThan(HostPattern other) {
+        int fixed = Math.min(fixedEnd(), other.fixedEnd());
+        return !text.regionMatches(text.length() - fixed, other.text, other.text.length() - fixed, fixed);
+    }
+
+    private int fixedEnd() {
+        return text.length() - text.lastIndexOf('*') - 1;
     }
 
     private static boolean mayBeEqual(String one, String other) {

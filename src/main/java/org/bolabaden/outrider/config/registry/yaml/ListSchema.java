@@ -11,9 +11,15 @@ import java.util.Optional;
  *
  * @param item the schema of each item
  * @param min the minimum number of items, 0 or 1
+ * @param max the maximum number of items
  * @param expected the description of the list in error messages
  */
-public record ListSchema<T>(Schema<T> item, int min, String expected) implements Schema<List<T>> {
+public record ListSchema<T>(Schema<T> item, int min, int max, String expected) implements Schema<List<T>> {
+
+    public ListSchema(Schema<T> item, int min, String expected) {
+        this(item, min, Integer.MAX_VALUE, expected);
+    }
+
     @Override
     public Optional<List<T>> decode(YamlNode value, YamlDecodeCursor cursor) {
         if (isOne(value)) {
@@ -25,6 +31,11 @@ public record ListSchema<T>(Schema<T> item, int min, String expected) implements
         }
         if (sequence.items().size() < min) {
             cursor.error(sequence.position(), "the list is empty, expected " + expected);
+        }
+        if (sequence.items().size() > max) {
+            cursor.error(
+                    sequence.position(), "the list has " + sequence.items().size() + " items, expected at most " + max);
+            return Optional.empty();
         }
         List<T> decoded = new ArrayList<>();
         for (int i = 0; i < sequence.items().size(); i++) {
@@ -50,6 +61,9 @@ public record ListSchema<T>(Schema<T> item, int min, String expected) implements
         ObjectNode node = JsonNodeFactory.instance.objectNode().put("type", "array");
         if (min > 0) {
             node.put("minItems", min);
+        }
+        if (max < Integer.MAX_VALUE) {
+            node.put("maxItems", max);
         }
         node.set("items", item.jsonSchema());
         return node;

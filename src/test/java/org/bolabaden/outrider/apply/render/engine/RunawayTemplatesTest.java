@@ -63,6 +63,16 @@ class RunawayTemplatesTest {
         assertThat(fault.runaway()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"matches(%s)", "replaceAll(%s, '')", "replaceFirst(%s, '')", "split(%s)", "split(%s, 2)"})
+    void aRegularExpressionThatBacktracksIsStoppedByTheClock(String call) throws IOException {
+        String source = "{#let a='" + "a".repeat(60) + "'}{a." + call.formatted("'(.*a){25}b'") + "}{/let}";
+
+        assertThat(fault(SHORT, source))
+                .hasMessageStartingWith(directory.resolve("t.tmpl") + ":1:")
+                .hasMessageContaining("rendering takes longer than 0.3 s, the limit");
+    }
+
     @Test
     void loopsBesideEachOtherCountTogether() throws IOException {
         RenderLimits limits = new RenderLimits(1000, Duration.ofSeconds(10));

@@ -26,4 +26,10 @@ class DiffsTest {
         assertThat(Diffs.summary("a\nb\nc\n", "a\nB\nB2\nc\n")).isEqualTo("2 lines added, 1 removed");
         assertThat(Diffs.summary("", "a\n")).isEqualTo("1 line added, 0 removed");
     }
+
+    @Test
+    void aChangeOfThousandsOfLinesIsShownAsTheWholeFileReplaced() {
+        assertThat(Diffs.unified("a\nb\n", "a\n" + "c\n".repeat(6_000), "x"))
+                .isEqualTo("--- x\n+++ x\n@@ -1,2 +1,6001 @@\n-a\n-b\n+a\n" + "+c\n".repeat(6_000));
+    }
 }

@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that are within their own limits, but would need more memory than there is. */
 @Tag("slow")
@@ -48,6 +50,14 @@ class MemoryLimitsTest {
                 "x-long: &long " + "a".repeat(1_000),
                 "defaults: {http: {check: {headers: {" + many(500, "H%d: *long"::formatted) + "}}}}",
                 "http: {shop: {backends: [" + many(200, "'h%d:1'"::formatted) + "]}}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aliases", "hosts"})
+    void manyNamesOfOneService(String key) {
+        assertRefused(
+                key + ": the list has 1001 items, expected at most 1000",
+                "http: {shop: {backends: ['a:1'], " + key + ": [" + many(1_001, "a%d.example.org"::formatted) + "]}}");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class ServiceSchema {
             Key.optional("check", CheckSchema.SCHEMA, "How the backends are checked. What is left out is inherited.");
     static final Key<List<ValueWithPosition<String>>> ALIASES = Key.optional(
             "aliases",
-            new ListSchema<>(SiteSchema.HOST.located(), 0, "a list of host names"),
+            new ListSchema<>(SiteSchema.HOST.located(), 0, SiteSchema.MAX_HOSTS, "a list of host names"),
             "More host names of the service.");
     static final Key<CachePolicy> CACHE = Key.optional(
             "cache",

@@ -41,8 +41,11 @@ public final class SiteSchema {
     // A path may have no character that a URL encodes or that is syntax in a proxy's configuration, and no segment of
     // only dots.
     private static final String PATH = "(?!.*//)(?!.*/\\.+(/|$))/[A-Za-z0-9._~@:=+/-]{0,255}";
+    // Each name costs several lines of haproxy.cfg, which HAProxy evaluates for every request.
+    static final int MAX_HOSTS = 1_000;
+
     private static final Schema<List<ValueWithPosition<String>>> SOME_HOSTS =
-            new ListSchema<>(HOST.located(), 1, "a list of at least one host name");
+            new ListSchema<>(HOST.located(), 1, MAX_HOSTS, "a list of at least one host name");
 
     static final Key<List<ValueWithPosition<String>>> HOSTS = Key.optional(
             "hosts", SOME_HOSTS, "The host names that the service matches. Default: the service's own name.");
