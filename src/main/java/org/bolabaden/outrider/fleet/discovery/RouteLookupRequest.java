@@ -1,8 +1,11 @@
 package org.bolabaden.outrider.fleet.discovery;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -15,6 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
  * @param query its parameters, each as {@code key=value}
  */
 record RouteLookupRequest(List<EntryPointScheme> schemes, String host, String path, List<String> query) {
+    private static final Pattern ENCODED_LETTERS = Pattern.compile("(?:%[89a-fA-F]\\p{XDigit})++");
 
     /** Parses a request such as {@code example.org/api?view=raw}, with or without a scheme and a port. */
     static RouteLookupRequest of(String text) {
@@ -27,8 +31,13 @@ record RouteLookupRequest(List<EntryPointScheme> schemes, String host, String pa
         return new RouteLookupRequest(
                 written.isEmpty() ? List.of(EntryPointScheme.HTTPS, EntryPointScheme.HTTP) : written,
                 host.replaceFirst("[.]?(:\\d+)?$", "").toLowerCase(Locale.ROOT),
-                parts[0].equals(host) ? "/" : parts[0].substring(host.length()),
-                parts.length == 1 ? List.of() : List.of(parts[1].split("&", -1)));
+                parts[0].equals(host) ? "/" : decoded(parts[0].substring(host.length())),
+                parts.length == 1 ? List.of() : List.of(decoded(parts[1]).split("&", -1)));
+    }
+
+    /** A browser's address has letters beyond ASCII percent-encoded, and Traefik decodes them before it routes. */
+    private static String decoded(String text) {
+        return ENCODED_LETTERS.matcher(text).replaceAll(run -> URLDecoder.decode(run.group(), StandardCharsets.UTF_8));
     }
 
     /** Returns whether the rule takes this request. A condition on the client's address gives {@code PERHAPS}. */

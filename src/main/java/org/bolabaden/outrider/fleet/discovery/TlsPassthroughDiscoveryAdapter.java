@@ -149,7 +149,7 @@ public final class TlsPassthroughDiscoveryAdapter {
                         byHttp.stream().filter(one -> !passthrough.hasJudged(one.router()) || isPlain(one)),
                         passthrough.kept().stream()
                                 .map(one -> new LocalOnlyRouter(
-                                        one.router(), one.rule(), one.reason(), List.of(), List.of())))
+                                        one.router(), one.rule(), one.reason(), List.of(), List.of(), one.unasked())))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -169,8 +170,7 @@ public record GoneServicesResult(
             case PASSED -> key.passthroughName().serviceNames().stream();
             case OWN_LABEL -> Stream.of(host, named(key.host() + "-" + key.port()));
             case ROUTE -> {
-                ServiceName withRouter = named(key.host() + "_"
-                        + key.requester().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
+                ServiceName withRouter = named(key.host() + "_" + NodeRoute.inServiceName(key.requester()));
                 yield outcome.map(RouteClaimOutcome::whole).orElse(true)
                         ? Stream.of(host, withRouter)
                         : Stream.of(withRouter);

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
+import org.bolabaden.outrider.fleet.discovery.LocalOnlyRouterNotes;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TlsPassthroughDiscoveryAdapter;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
@@ -131,6 +132,7 @@ public final class DiscoveryRoutingResult {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
                         discovered.causes(now),
+                        new LocalOnlyRouterNotes(discovered, localOnly()).notes(now),
                         new UnclosedFailoverConnectionWarnings(
                                         discovered.running(), passthrough, previous.holders.holders())
                                 .causes(now),

@@ -84,6 +84,8 @@ public enum CauseKind implements LowerCaseEnum {
     POOL,
     /** A pattern of hosts is not shared, because services.yaml does not name it. */
     PATTERN,
+    /** Only this node serves a router, although its owner has not asked for that. */
+    LOCAL_ONLY,
     /** Copies have different logins or allowlists. */
     GUARDS,
     /** A login is set up wrongly. */

@@ -10,18 +10,22 @@ public final class PrintableText {
     private static final int BYTE = 0x100;
     private static final int MAX_SECRET = 1_024;
 
+    // Persian, the Indic scripts and emoji are spelt with these two.
+    private static final int ZERO_WIDTH_NON_JOINER = 0x200c;
+    private static final int ZERO_WIDTH_JOINER = 0x200d;
+
     private PrintableText() {}
 
     /** Whether the character could break a line, hide text or turn its direction: control, format, line separators. */
     public static boolean isHidden(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
-                    Character.FORMAT,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR,
                     Character.SURROGATE,
                     Character.PRIVATE_USE,
                     Character.UNASSIGNED -> true;
+            case Character.FORMAT -> codePoint != ZERO_WIDTH_NON_JOINER && codePoint != ZERO_WIDTH_JOINER;
             default -> false;
         };
     }

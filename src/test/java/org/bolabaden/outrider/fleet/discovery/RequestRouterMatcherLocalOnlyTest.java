@@ -49,7 +49,7 @@ class RequestRouterMatcherLocalOnlyTest {
 
     private void keepLocalOnly(String rule, UnsharedRouter withExactEntryPoint) {
         localOnly = List.of(new LocalOnlyRouter(
-                "own@file", rule, "it is the dashboard", List.of(SHOP), List.of(withExactEntryPoint)));
+                "own@file", rule, "it is the dashboard", List.of(SHOP), List.of(withExactEntryPoint), false));
     }
 
     @Test

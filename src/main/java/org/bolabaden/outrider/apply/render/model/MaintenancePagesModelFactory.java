@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRouteValidator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.drain.SiteHold;
@@ -212,11 +213,7 @@ record MaintenancePagesModelFactory(
                 : narrowed(
                         closure.rule(),
                         Stream.concat(
-                                openAbove(
-                                        closure.host(),
-                                        closure.rule(),
-                                        scheme,
-                                        closure.rule().length()),
+                                openAbove(closure.host(), closure.rule(), scheme, Rule.length(closure.rule())),
                                 requestedBelow(host)));
 
         return HopEntryPoint.of(scheme, plan.hopConfig().here(), settings.traefik())

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
  * One router of a service in Traefik.
@@ -84,7 +85,7 @@ public record ServiceRouter(
 
     /** The router's effective priority: the one that is set, or else the length of its rule. */
     int rank() {
-        return priority == 0 ? rule.length() : priority;
+        return priority == 0 ? Rule.length(rule) : priority;
     }
 
     /**

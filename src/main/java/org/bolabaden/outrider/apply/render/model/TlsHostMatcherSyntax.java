@@ -3,6 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.fleet.traefik.model.HostToRegexpRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.files.ProxyConfigQuoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -53,7 +54,7 @@ public record TlsHostMatcherSyntax(String placeholder, String resolver, boolean 
 
     /** Returns the priority that Traefik would give the rule by name. */
     public int priority(String rule) {
-        return rule.length();
+        return Rule.length(rule);
     }
 
     /** Returns the key {@code domains} of the router's {@code tls} with a comma before it; empty if it needs none. */

@@ -53,7 +53,8 @@ public record ClientIpRemedies(HopChoices hops) {
                                         + HeaderHopPolicy.orHarmless(
                                                 variant.getValue().requirements()),
                                 List.of(route.host().text()),
-                                List.of())));
+                                List.of(),
+                                false)));
     }
 
     private Stream<NodeRoute> ownRoutes() {

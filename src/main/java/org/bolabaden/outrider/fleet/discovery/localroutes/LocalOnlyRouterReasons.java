@@ -15,6 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -51,6 +52,22 @@ public record LocalOnlyRouterReasons(NodeName self, DiscoveryRules rules, Traefi
             return Optional.of("its rule is not limited to a host name");
         }
         return byTls;
+    }
+
+    /**
+     * Returns true if the router works, and nothing says that its owner wants it on this node alone. Traefik's own
+     * services and a catch-all belong to their node.
+     *
+     * @param hosts the names and patterns for which the router is not shared
+     */
+    boolean isMeantForAllNodes(Router router, List<String> hosts) {
+        if (!router.enabled() || router.service().endsWith("@internal") || router.isCatchAll()) {
+            return false;
+        }
+        return hosts.isEmpty()
+                || hosts.stream()
+                        .anyMatch(host -> new ClaimedHost(host).isFull()
+                                && ofClaimed(host).isEmpty());
     }
 
     private boolean onlyRedirects(Router router) {

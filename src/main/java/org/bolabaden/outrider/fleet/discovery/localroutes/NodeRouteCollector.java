@@ -115,11 +115,11 @@ final class NodeRouteCollector {
         if (whole.isPresent()) {
             Stream<String> wildcards =
                     HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
-            keep(
-                    router,
-                    hosts(router),
-                    Stream.concat(hosts(router).stream(), wildcards).toList(),
-                    whole.get());
+            Set<String> hosts = router.rule()
+                    .or(() -> WidenedRule.of(router).map(WidenedRule::rule))
+                    .map(Rule::hosts)
+                    .orElse(Set.of());
+            keep(router, hosts, Stream.concat(hosts.stream(), wildcards).toList(), whole.get());
             return;
         }
         RouterHopConditions entryPoint = entryPoint(router).orElseThrow();
@@ -152,7 +152,13 @@ final class NodeRouteCollector {
                         Stream.of(pattern.text()),
                         HostPatterns.apexes(router.rule().orElseThrow(), List.of(pattern)))
                 .toList();
-        localOnly.add(new LocalOnlyRouter(router.shortName(), router.ruleText(), why.get(), hosts, List.of()));
+        localOnly.add(new LocalOnlyRouter(
+                router.shortName(),
+                router.ruleText(),
+                why.get(),
+                hosts,
+                List.of(),
+                obstacle.isPresent() && reasons.ofClaimed(pattern.text()).isEmpty()));
         return false;
     }
 
@@ -181,8 +187,8 @@ final class NodeRouteCollector {
 
     private static Optional<String> ofRule(Router router, ClaimedHost host) {
         if (restricted(router, host).isEmpty() || !NodeRouteValidator.isName(router.shortName())) {
-            return Optional.of("other nodes cannot use its rule, expected printable ASCII and regular expressions that"
-                    + " Traefik knows");
+            return Optional.of("other nodes cannot use its rule or its name, expected the matchers of Traefik 3, no"
+                    + " control character, and at most 10,000 characters");
         }
         return Optional.empty();
     }
@@ -217,15 +223,19 @@ final class NodeRouteCollector {
                         .map(host -> new NodeRoutes.UnsharedRouter(
                                 new ClaimedHost(host),
                                 router.priority(),
-                                reasons.ofHost(host).isEmpty()
-                                        ? restricted(router, new ClaimedHost(host))
-                                                .orElse("")
-                                        : "",
+                                reasons.ofHost(host).isEmpty() ? ruleForPeers(router, new ClaimedHost(host)) : "",
                                 Set.of(entryPoint.scheme()),
                                 optionsForPeers(router, host, entryPoint))))
                 .toList();
+        boolean unasked = !isRedirected(router) && reasons.isMeantForAllNodes(router, all);
         localOnly.add(new LocalOnlyRouter(
-                router.shortName(), router.ruleText(), why, router.enabled() ? all : List.of(), routers));
+                router.shortName(), router.ruleText(), why, router.enabled() ? all : List.of(), routers, unasked));
+    }
+
+    private static String ruleForPeers(Router router, ClaimedHost host) {
+        return restricted(router, host)
+                .or(() -> WidenedRule.of(router).map(widened -> widened.textFor(host)))
+                .orElse("");
     }
 
     /** Returns the TLS options that the other nodes give the host of a router which is not shared; empty for none. */

@@ -21,7 +21,7 @@ public record MisdirectedRequestMatcher(String condition, int priority) {
     static final List<MisdirectedRequestMatcher> WHOLE_HOST =
             List.of(new MisdirectedRequestMatcher("", Integer.MAX_VALUE));
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9`()&|! ./:_~-]{1,1000}");
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{M}\\p{N}`()&|! ./:_~-]{1,1000}");
     private static final int MAX = 20;
 
     /**

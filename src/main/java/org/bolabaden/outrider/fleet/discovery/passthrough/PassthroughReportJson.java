@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Writes and reads {@link PassthroughReport} as JSON. An invalid entry is left out, and a claim that is not understood
@@ -171,7 +172,7 @@ public final class PassthroughReportJson {
     }
 
     private static String printable(JsonNode text) {
-        return text.asText().replaceAll("[^\\x20-\\x7e]", "?");
+        return PrintableText.text(text.asText());
     }
 
     private static <E extends Enum<E>> Optional<E> constant(JsonNode text, E[] all) {

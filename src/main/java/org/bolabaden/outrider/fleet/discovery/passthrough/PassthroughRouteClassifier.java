@@ -56,8 +56,10 @@ public final class PassthroughRouteClassifier {
         config.tcp()
                 .routers()
                 .values()
-                .forEach(router ->
-                        eligibility.unclaimed(router).forEach(why -> kept.add(LocalOnlyTcpRouter.of(router, why))));
+                .forEach(router -> eligibility
+                        .unclaimed(router)
+                        .forEach(why -> kept.add(
+                                LocalOnlyTcpRouter.of(router, why, router.enabled() && !router.isCatchAll()))));
         // The entry point for clients is judged first, so that a name which it passes through is not reported for the
         // other entry points.
         entryPoints.values().stream()
@@ -169,12 +171,12 @@ public final class PassthroughRouteClassifier {
             // here. Report that only if the clients' entry point lacks the name, since routers without entryPoints
             // listen everywhere.
             if (!claims.containsKey(new PassthroughName(host, PassthroughName.CLIENTS))) {
-                policy.whyUntrusted(entryPoint.settings()).ifPresent(why -> keep(routers, why));
+                policy.whyUntrusted(entryPoint.settings()).ifPresent(why -> keepUnasked(routers, why));
             }
             return PassthroughRoute.State.OWN;
         }
         Optional<String> fault = fault(host, routers, condition);
-        fault.or(() -> policy.whyUntrusted(entryPoint.settings())).ifPresent(why -> keep(routers, why));
+        fault.or(() -> policy.whyUntrusted(entryPoint.settings())).ifPresent(why -> keepUnasked(routers, why));
         if (fault.isPresent() || trustsNone) {
             return PassthroughRoute.State.KEPT;
         }
@@ -204,7 +206,11 @@ public final class PassthroughRouteClassifier {
     }
 
     private void keep(List<Router> routers, String why) {
-        routers.forEach(router -> kept.add(LocalOnlyTcpRouter.of(router, why)));
+        routers.forEach(router -> kept.add(LocalOnlyTcpRouter.of(router, why, false)));
+    }
+
+    private void keepUnasked(List<Router> routers, String why) {
+        routers.forEach(router -> kept.add(LocalOnlyTcpRouter.of(router, why, true)));
     }
 
     Collection<PassthroughRoute> claims() {

@@ -158,7 +158,8 @@ public final class PassthroughStateCollector implements AutoCloseable {
                 .map(router -> new LocalOnlyTcpRouter(
                         router.path("name").asText(),
                         "UDP",
-                        "it is a UDP router, and a datagram has no server name by which another node could pass it on"))
+                        "it is a UDP router, and a datagram has no server name by which another node could pass it on",
+                        false))
                 .toList();
     }
 

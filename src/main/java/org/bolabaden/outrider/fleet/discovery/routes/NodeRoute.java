@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * The requests for one host that a node's Traefik serves, and shares with the other nodes.
@@ -216,5 +217,17 @@ public record NodeRoute(
                 first,
                 end,
                 copyPolicy);
+    }
+
+    /**
+     * Returns a router's name as a part of a service's name, which HAProxy needs in ASCII. Other scripts are spelt as in
+     * DNS, so that two such names stay apart.
+     */
+    public static String inServiceName(String router) {
+        String name = router.replaceFirst("@[^@]*$", "").replaceAll("[^\\p{L}\\p{Mn}\\p{Mc}\\p{Nd}.-]", "-");
+        return HostName.parse(name)
+                .filter(_ -> !name.matches("\\p{ASCII}*"))
+                .orElse(name)
+                .replaceAll("[^A-Za-z0-9.-]", "-");
     }
 }

@@ -10,7 +10,8 @@ import org.bolabaden.outrider.support.names.HostName;
 
 /** Validates routes, whose texts go into the proxies' files of every node. Pure. */
 public final class NodeRouteValidator {
-    private static final Pattern PRINTABLE = Pattern.compile("[\\x20-\\x7e]{1,10000}");
+    // Any script, but nothing that could end a line, or that YAML cannot hold.
+    private static final Pattern PRINTABLE = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Cn}\\p{Zl}\\p{Zp}]{1,10000}");
     private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]{0,1000}");
     // Priorities are limited to half the int range, so that neither the priorities derived from them nor Traefik's own
     // overflow.

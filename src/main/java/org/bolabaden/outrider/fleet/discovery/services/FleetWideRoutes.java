@@ -129,7 +129,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
         if (route.whole() && !taken.contains(shortened(route.host().sample()))) {
             return shortened(route.host().sample());
         }
-        String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
+        String router = NodeRoute.inServiceName(route.router());
         return Optional.of(shortened(route.host().sample() + "_" + router))
                 .filter(name -> !taken.contains(name))
                 .orElseGet(() -> shortened(route.host().sample() + "_"

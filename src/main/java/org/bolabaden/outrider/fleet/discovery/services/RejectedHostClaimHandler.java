@@ -124,6 +124,7 @@ public record RejectedHostClaimHandler(
                                 TraefikRuleRedactor.of(route.rule()),
                                 refusal.reason(),
                                 List.of(route.host().text()),
-                                List.of())));
+                                List.of(),
+                                false)));
     }
 }

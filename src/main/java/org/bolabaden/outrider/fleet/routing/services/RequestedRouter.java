@@ -86,7 +86,7 @@ record RequestedRouter(Protocol protocol, String name, String rule, Map<ClaimedH
         labels.put(spelt("rule", container), WithheldRule.of(protocol, name, rule, kept));
         // Traefik's default is the length of the rule.
         Optional<String> priority = container.label(label("priority")).filter(value -> !value.equals("0"));
-        labels.put(spelt("priority", container), priority.orElse(String.valueOf(rule.length())));
+        labels.put(spelt("priority", container), priority.orElse(String.valueOf(Rule.length(rule))));
         if (kept.isEmpty() && container.label(label("tls.certresolver")).isPresent()) {
             labels.put(spelt("tls.certresolver", container), "");
         }

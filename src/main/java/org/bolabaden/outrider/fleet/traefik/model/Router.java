@@ -68,7 +68,7 @@ public record Router(
                         .filter(RuleMatcherEvaluator::isOfAnyDepth)
                         .count()
                 : 0;
-        return text.length() - 2 * (int) doubleWildcards;
+        return Rule.length(text) - 2 * (int) doubleWildcards;
     }
 
     /**
@@ -112,6 +112,12 @@ public record Router(
 
     private List<String> references(String key) {
         return definition.at(key).texts().stream().map(this::qualify).toList();
+    }
+
+    /** Returns true if the router takes all requests or connections for a host that it does not name. */
+    public boolean isCatchAll() {
+        return rule.filter(read -> read.reachOfAnyHost() == RuleHostCoverage.ALL)
+                .isPresent();
     }
 
     /** Returns false if Traefik found an error in the router and does not serve it. */

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,6 +99,11 @@ public sealed interface Rule {
         } catch (RuleException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
         }
+    }
+
+    /** Returns the length of a rule as Traefik counts it for a router's default priority: in bytes. */
+    static int length(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** The rule in Traefik's syntax. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 final class RuleParser {
     // The limit on nesting is deeper than any real rule, and far from a stack overflow.
     private static final int MAX_DEPTH = 100;
-    private static final String GO_ESCAPES = "abfnrtvxuU01234567";
     private static final Pattern NAME_LIKE =
             Pattern.compile("(?:\\*\\*?|(?<![A-Za-z0-9_-])[A-Za-z0-9_-]++)(?:\\.[A-Za-z0-9_-]++)++");
 
@@ -143,22 +143,20 @@ final class RuleParser {
         throw wrong("the " + (quote == '`' ? "backtick" : "double quote") + " is not closed");
     }
 
-    /**
-     * Escapes of control codes and code points are not decoded, so a lenient reading that needs their meaning fails.
-     */
+    /** Reads the escape at the backslash, and stops at its last character. */
     private String escaped() {
-        char next = text.charAt(++at);
-        boolean encoded = GO_ESCAPES.indexOf(next) >= 0;
-        if (next == '\\' || next == '"' || (encoded && strictFor.isPresent())) {
-            return String.valueOf(next);
+        Matcher escape = GoEscapes.ESCAPE.matcher(text).region(at, text.length());
+        if (escape.lookingAt()) {
+            at = escape.end() - 1;
+            return GoEscapes.decoded(escape.group())
+                    .or(() -> strictFor.map(_ -> escape.group()))
+                    .orElseThrow(() -> wrong("expected the escape of a character"));
         }
-        if (encoded || strictFor.isPresent()) {
-            throw wrong(
-                    encoded
-                            ? "expected a plain character"
-                            : "backslashes in double quotes must be doubled: invalid Go escape");
+        if (strictFor.isPresent()) {
+            at++;
+            throw wrong("backslashes in double quotes must be doubled: invalid Go escape");
         }
-        return "\\" + next;
+        return "\\" + text.charAt(++at);
     }
 
     private boolean takes(String sign) {

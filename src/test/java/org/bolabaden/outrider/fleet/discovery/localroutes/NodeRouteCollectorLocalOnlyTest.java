@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes.UnsharedRouter;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,14 +98,63 @@ class NodeRouteCollectorLocalOnlyTest {
         assertThat(TestRoutes.needs(traefik.app()).ownerOnly()).isTrue();
     }
 
-    @Test
-    void aRuleBeyondAsciiStaysLocalOnlyAndIsNotSentToOtherNodes() {
-        traefik.secure("app", HOST + " && Path(`/caf\u00e9`)", "service: app");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            über | Path(`/über`)                | Path(`/über`)
+            店   | PathRegexp(`^/商品/[0-9]+`)   | PathRegexp(`^/商品/[0-9]+`)
+            app  | Query(`q`, `می\u200cخواهم`)  | Query(`q`, `می\u200cخواهم`)
+            app  | Path("/\\u00fcber")          | Path(`/über`)
+            app  | Path("/\\xc3\\274ber")       | Path(`/über`)
+            """)
+    void aRuleAndANameInAnyScriptAreShared(String router, String condition, String shared) {
+        traefik.secure(router, HOST + " && " + condition, "service: app");
 
-        assertThat(onlyRouterLocalOnly(traefik).reason()).contains("expected printable ASCII");
+        NodeRoute route = traefik.judged().shared().getFirst();
+        ObjectNode sent = JsonNodeFactory.instance.objectNode();
+        RouteJson.write(route, sent);
+        assertThat(RouteJson.read(sent).orElseThrow())
+                .returns(router + "@docker", NodeRoute::router)
+                .returns(HOST + " && " + shared, NodeRoute::rule);
+    }
+
+    @Test
+    void theDefaultPriorityIsTheRulesLengthInBytes() {
+        traefik.secure("app", HOST + " && Path(`/店`)", "service: app");
+
+        assertThat(traefik.app().variants().get(EntryPointScheme.HTTPS).priority())
+                .isEqualTo((HOST + " && Path(`/123`)").length());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            PathPrefix(`/a`) && Header(`X`, "a\\nb")      ; v3 ; PathPrefix(`/a`)
+            PathPrefix(`/a`) && !Future(`x`)              ; v3 ; PathPrefix(`/a`)
+            (Path(`/a`) || Path(`/b`)) && Query(`debug`)  ; v2 ; (Path(`/a`) || Path(`/b`))
+            """)
+    void otherNodesLearnAWiderRuleOfARouterThatTheyCannotUse(String condition, String syntax, String wider) {
+        traefik.secure("app", HOST + " && " + condition, "service: app, ruleSyntax: " + syntax);
+
+        assertThat(onlyRouterLocalOnly(traefik).unasked()).isTrue();
         assertThat(onlyRouterLocalOnly(traefik).forPeers())
                 .extracting(UnsharedRouter::rule)
-                .containsExactly("");
+                .containsExactly(HOST + " && " + wider);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Host(`app.example.org`)       | app          | intern    | true
+            PathPrefix(`/api`)            | app          | websecure | true
+            Host(`app.node1.example.org`) | app          | intern    | false
+            Host(`app.node1.example.org`) | app          | websecure | false
+            Host(`nas`)                   | app          | websecure | false
+            HostRegexp(`.+`)              | app          | websecure | false
+            Host(`app.example.org`)       | api@internal | websecure | false
+            """)
+    void aRouterStaysLocalUnaskedUnlessItBelongsToItsNode(
+            String rule, String service, String entryPoint, boolean unasked) {
+        traefik.router("app", rule, "service: " + service + ", tls: {}, entryPoints: [" + entryPoint + "]");
+
+        assertThat(onlyRouterLocalOnly(traefik).unasked()).isEqualTo(unasked);
     }
 
     @Test

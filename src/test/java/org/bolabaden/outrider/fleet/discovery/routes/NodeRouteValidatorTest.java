@@ -27,8 +27,8 @@ class NodeRouteValidatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"two\nlines", "a\ttab", "caf\u00e9"})
-    void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
+    @ValueSource(strings = {"two\nlines", "a\ttab", "next\u0085line", "half\ud83d"})
+    void theNamesOfARouterAndOfItsTlsOptionsMustBePrintable(String name) {
         assertThat(NodeRouteValidator.canBe(label(name, WHOLE, 10))).isFalse();
         assertThat(NodeRouteValidator.canBe(
                         PAGES.with(EntryPointScheme.HTTPS, new OwnerRouter(10, 10, name, HeaderHopRequirements.NONE))))

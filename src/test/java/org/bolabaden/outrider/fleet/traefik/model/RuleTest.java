@@ -82,7 +82,7 @@ class RuleTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Query(`a={b}`)", "Headers(`a`)", "Path(`/{`)", "Tomorrow(`x`)", "Host()", "Host(\"\\x61\")"})
+            strings = {"Query(`a={b}`)", "Headers(`a`)", "Path(`/{`)", "Tomorrow(`x`)", "Host()", "Host(\"\\xff\")"})
     void whatCannotBeTranslatedIsRefused(String written) {
         assertThatThrownBy(() -> Rule.read(written, Rule.Syntax.V2)).isInstanceOf(RuleException.class);
     }
