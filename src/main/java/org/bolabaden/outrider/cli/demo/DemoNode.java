@@ -79,6 +79,10 @@ record DemoNode(int number, Path directory) {
         return directory.resolve("haproxy.sock");
     }
 
+    Path dockerSocket() {
+        return directory.resolve("docker.sock");
+    }
+
     /** The backend of that name answers slowly while this file exists. */
     Path slowFile(String backend) {
         return directory.resolve(backend + ".slow");
@@ -89,7 +93,8 @@ record DemoNode(int number, Path directory) {
      * stale one.
      */
     void forgetEarlierRun(String slowBackend) throws IOException {
-        for (String stored : List.of("state", DemoRedis.NAME, "conf.d/outrider.cfg", "dynamic/outrider.yaml")) {
+        for (String stored : List.of(
+                "state", DemoRedis.NAME, "conf.d/outrider.cfg", "dynamic/outrider.yaml", "dynamic/outrider-hop.yaml")) {
             DemoFiles.remove(directory.resolve(stored));
         }
         DemoFiles.remove(slowFile(slowBackend));

@@ -7,8 +7,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the demo's processes, starts again those that die after a pause, and stops all of them in the end. */
 final class DemoProcesses implements AutoCloseable {
@@ -20,6 +23,7 @@ final class DemoProcesses implements AutoCloseable {
     // Access the following fields only while synchronized on this object.
     private final Map<String, Process> processes = new HashMap<>();
     private final Map<String, Job> jobs = new HashMap<>();
+    private final Map<String, Process> earlier = new HashMap<>();
     private boolean stopping;
 
     /**
@@ -52,7 +56,7 @@ final class DemoProcesses implements AutoCloseable {
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .start();
         jobs.put(job.name(), job);
-        processes.put(job.name(), process);
+        remember(job.name(), processes.put(job.name(), process));
         Thread.ofVirtual().name("demo-" + job.name()).start(() -> supervise(job, process));
     }
 
@@ -60,14 +64,30 @@ final class DemoProcesses implements AutoCloseable {
     synchronized void stop(String name) {
         jobs.remove(name);
         kill(name);
+        earlier.remove(name);
     }
 
     /** Kills the job's process and waits for its end. It stays dead until {@link #startKilled}. */
     synchronized void kill(String name) {
         Process process = processes.remove(name);
         if (process != null) {
-            process.destroyForcibly().onExit().join();
+            remember(name, process.destroyForcibly().onExit().join());
         }
+    }
+
+    private synchronized void remember(String name, @Nullable Process ended) {
+        if (ended != null) {
+            earlier.put(name, ended);
+        }
+    }
+
+    /** Returns the code with which the job's process has last ended; empty if it never has. */
+    synchronized OptionalInt lastExitCode(String name) {
+        return Stream.of(processes, earlier)
+                .flatMap(known -> Stream.ofNullable(known.get(name)))
+                .filter(process -> !process.isAlive())
+                .mapToInt(Process::exitValue)
+                .findFirst();
     }
 
     synchronized void startKilled() throws IOException {

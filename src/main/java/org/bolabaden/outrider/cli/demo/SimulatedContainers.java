@@ -9,12 +9,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.bolabaden.outrider.cli.demo.FakeDockerApi.Container;
 
 /**
  * Does Docker's work on one node: runs a backend for each file of labels, at an address of its own, and lists those
- * that listen.
+ * that listen or have crashed.
  */
 final class SimulatedContainers {
     static final int PORT = 8081;
@@ -59,14 +60,16 @@ final class SimulatedContainers {
         Map<String, Map<String, String>> desired = ContainerLabelFileReader.read(node);
         Set<String> removed = new HashSet<>(addresses.keySet());
         removed.removeAll(desired.keySet());
-        List<Container> running = new ArrayList<>();
+        List<Container> present = new ArrayList<>();
         for (Map.Entry<String, Map<String, String>> file : desired.entrySet()) {
             String address = addressOf(file.getKey());
-            if (listens(address)) {
-                running.add(new Container(file.getKey(), address, file.getValue()));
+            boolean runs = listens(address);
+            OptionalInt exitCode = runs ? OptionalInt.empty() : processes.lastExitCode(node.job(job(file.getKey())));
+            if (runs || exitCode.isPresent()) {
+                present.add(new Container(file.getKey(), address, file.getValue(), exitCode));
             }
         }
-        docker.list(running);
+        docker.list(present);
         for (String name : removed) {
             addresses.remove(name);
             processes.stop(node.job(job(name)));

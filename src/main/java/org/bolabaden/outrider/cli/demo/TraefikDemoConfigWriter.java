@@ -45,10 +45,15 @@ final class TraefikDemoConfigWriter {
 
     static void writeWatcher(DemoNode node, List<DemoNode> nodes, boolean withHaproxy) throws IOException {
         String discovery = """
-                discovery: {traefik: "http://%1$s:%2$d", edge: "http://%1$s:%3$d", hop_bind: "%1$s:%4$d"}
+                discovery: {traefik: "http://%1$s:%2$d", edge: "http://%1$s:%3$d", hop_bind: "%1$s:%4$d", docker: '%5$s'}
                 templates:
                   - {input: "builtin:traefik-http", output: dynamic/outrider.yaml}
-                """.formatted(node.address(), TRAEFIK_API_PORT, DemoNode.EDGE_PORT, HOP_PORT);
+                """.formatted(
+                        node.address(),
+                        TRAEFIK_API_PORT,
+                        DemoNode.EDGE_PORT,
+                        HOP_PORT,
+                        node.dockerSocket().toString().replace("'", "''"));
         String haproxy = """
                   - {input: "builtin:haproxy-tcp", output: conf.d/outrider.cfg}
                 haproxy: {socket: '%1$s/haproxy.sock', master_socket: '%1$s/master.sock', tcp_bind: %2$s}

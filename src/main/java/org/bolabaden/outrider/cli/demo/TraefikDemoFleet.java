@@ -30,7 +30,7 @@ record TraefikDemoFleet(Path traefik, Optional<Path> haproxy, Path directory, Li
             if (haproxy.isPresent()) {
                 processes.start(node.daemon("haproxy", TraefikDemoConfigWriter.writeHaproxy(node, haproxy.get())));
             }
-            FakeDockerApi docker = new FakeDockerApi(node.address());
+            FakeDockerApi docker = new FakeDockerApi(node.address(), node.dockerSocket());
             new SimulatedContainers(node, processes, docker).start();
             Path config = TraefikDemoConfigWriter.writeTraefik(node, docker.endpoint());
             processes.start(node.daemon("traefik", List.of(traefik.toString(), "--configFile=" + config)));
