@@ -1,4 +1,4 @@
-"""shoppers.py HOST STOP-FILE ADDRESS...: ten requests a second at each address, until the file exists or for twenty minutes.
+"""shoppers.py HOST[/PATH] STOP-FILE ADDRESS...: ten requests a second at each address, until the file exists or for twenty minutes.
 
 Every other request is a POST of 100 kB to a path of its own. A slow answer delays no other request, and no request is repeated.
 Prints for each: start in ms, duration in ms, address, method, path, and the status or the error.
@@ -10,7 +10,9 @@ import sys
 import threading
 import time
 
-HOST, STOP, *DOORS = sys.argv[1:]
+SITE, STOP, *DOORS = sys.argv[1:]
+HOST = SITE.split("/")[0]
+BASE = SITE.removeprefix(HOST)
 TLS = ssl._create_unverified_context()
 IDLE = {door: [] for door in DOORS}
 ORDER = b"x" * 100_000
@@ -30,7 +32,7 @@ def connect(door):
 
 def visit(door, tick):
     began = time.time()
-    method, path, body = ("POST", "/order/%s/%d" % (door, tick), ORDER) if tick % 2 else ("GET", "/", None)
+    method, path, body = ("POST", "%s/order/%s/%d" % (BASE, door, tick), ORDER) if tick % 2 else ("GET", BASE + "/", None)
     connection = connect(door)
     try:
         connection.request(method, path, body, headers={"Host": HOST})

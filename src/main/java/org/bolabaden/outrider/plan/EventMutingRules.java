@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.FailedRelease;
 
 /**
  * Says which events are muted, and why. A service's events are muted while a service that it depends on has no backend
@@ -29,6 +30,17 @@ import org.bolabaden.outrider.health.drain.Drains;
  */
 public record EventMutingRules(
         Registry registry, Drains drains, Predicate<BackendId> up, Instant now, Set<ServiceName> ended) {
+
+    /** The page of a failed release is an outage, so its drain mutes nothing. */
+    public EventMutingRules {
+        if (drains.all().stream().anyMatch(FailedRelease::closes)) {
+            drains = new Drains(
+                    drains.all().stream()
+                            .filter(drain -> !FailedRelease.closes(drain))
+                            .toList(),
+                    drains.holds());
+        }
+    }
 
     /** Creates the rules for a fleet in which no service has ended. */
     public EventMutingRules(Registry registry, Drains drains, Predicate<BackendId> up, Instant now) {

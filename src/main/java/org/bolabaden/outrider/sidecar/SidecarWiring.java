@@ -62,6 +62,7 @@ import org.bolabaden.outrider.report.notify.send.UncleanStopNotifier;
 import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.stages.AddressGuardCheck;
+import org.bolabaden.outrider.report.stages.FailedReleaseWatch;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.OwnAddressWatch;
@@ -308,6 +309,7 @@ class SidecarWiring {
                 stages.overviewStage(),
                 PeriodicTask.releasePages(context.vertx())));
         all.add(OwnAddressWatch.of(stages));
+        all.add(new FailedReleaseWatch(stages));
         all.add(new HeartbeatSender(context.vertx(), this::serves, context.events(), HeartbeatSender.PERIOD));
         all.add(new PublicStatusServer(context.httpVertx(), stages.history(), context.events()));
         return all;

@@ -123,8 +123,7 @@ class RedeployIT {
     void itPrintsWhatTheUserTypedAndFailsIfClientsDid() {
         Path begun = directory.resolve("hurting");
         Path done = directory.resolve("hurt");
-        List<String> words = new ArrayList<>(List.of("env", "BOLABADEN_COMMAND=docker compose up -d"));
-        words.addAll(Artefact.command(
+        List<String> words = new ArrayList<>(Artefact.command(
                 "--config",
                 directory.toString(),
                 "redeploy",
@@ -145,7 +144,7 @@ class RedeployIT {
             done.toFile().mkdir();
         }
 
-        assertThat(command.join().err()).contains("$ docker compose up -d", "requests for site failed on this node");
+        assertThat(command.join().err()).contains("$ sh -c touch", "requests for site failed on this node");
         assertThat(command.join().exit()).isEqualTo(1);
     }
 

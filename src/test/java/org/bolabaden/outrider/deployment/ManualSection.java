@@ -17,7 +17,7 @@ public enum ManualSection {
     FAILOVER("docs/get-started.md", "Test a failover", "sh sh text sh"),
     THIRD_HOST("docs/get-started.md", "A third host", "sh"),
     COPIES("docs/deploy.md", "High availability", "yaml"),
-    UPDATE("docs/deploy.md", "Updates and zero-downtime deploys", "sh console text"),
+    UPDATE("docs/deploy.md", "Updates and zero-downtime deploys", "sh console"),
     MAINTENANCE("docs/deploy.md", "Maintenance mode", "console"),
     REBOOT("docs/deploy.md", "Reboot a host", "console console console"),
     LOCAL_SITE(ManualSection.EXAMPLES, "Keep a site local", "yaml console"),

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.change;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
 /**
  * The sites of a redeploy that have the maintenance page when it begins. Their requests need no hold. Pure.
@@ -17,7 +17,7 @@ record ClosedSites(List<String> byOperator, List<String> byBadRelease) {
         Map<Boolean, List<String>> closed = drains.stream()
                 .filter(drain -> drain.closes().isPresent() && services.contains(drain.target()))
                 .collect(Collectors.partitioningBy(
-                        drain -> drain.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE),
+                        drain -> FailedRelease.of(drain.reason()).isPresent(),
                         Collectors.mapping(DrainsJson.Drain::target, Collectors.toList())));
         List<String> byOperator =
                 closed.getOrDefault(false, List.of()).stream().distinct().toList();

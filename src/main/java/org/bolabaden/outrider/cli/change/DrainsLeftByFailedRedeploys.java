@@ -2,9 +2,10 @@ package org.bolabaden.outrider.cli.change;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
@@ -19,20 +20,13 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
                 .filter(drain ->
                         (drain.kind().equals("backend") || drain.closes().isPresent())
                                 && drain.by().equals(self.value()))
-                .filter(drain -> drain.reason()
-                        .filter(why -> why.equals(RedeployAlertSuppression.REDEPLOY)
-                                || why.startsWith(RedeployAlertSuppression.BROKEN_RELEASE))
-                        .isPresent())
+                .filter(drain -> drain.reason().equals(Optional.of(RedeployAlertSuppression.REDEPLOY))
+                        || redeployOf(drain).isPresent())
                 .toList());
     }
 
-    /**
-     * Returns the reason for a failed release. It has the name that the user typed, which Traefik forgets with the
-     * container.
-     */
-    static String reason(String name) {
-        String reason = RedeployAlertSuppression.BROKEN_RELEASE + " of " + name;
-        return reason.substring(0, Math.min(reason.length(), DrainRequest.MAX_TEXT));
+    private static Optional<String> redeployOf(DrainsJson.Drain drain) {
+        return FailedRelease.of(drain.reason()).map(FailedRelease::name);
     }
 
     /**
@@ -48,16 +42,15 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
     }
 
     private List<String> targets(String kind, String name, Set<String> services) {
-        Set<String> reasons = new HashSet<>(Set.of(reason(name)));
+        Set<String> redeploys = new HashSet<>(Set.of(name));
         all.stream()
                 .filter(drain -> services.contains(service(drain.target())))
-                .flatMap(drain -> drain.reason().stream())
-                .filter(why -> why.startsWith(reason("")))
-                .forEach(reasons::add);
+                .flatMap(drain -> redeployOf(drain).stream())
+                .forEach(redeploys::add);
         return all.stream()
                 .filter(drain -> drain.kind().equals(kind))
                 .filter(drain -> services.contains(service(drain.target()))
-                        || reasons.contains(drain.reason().orElse("")))
+                        || redeployOf(drain).filter(redeploys::contains).isPresent())
                 .map(DrainsJson.Drain::target)
                 .toList();
     }

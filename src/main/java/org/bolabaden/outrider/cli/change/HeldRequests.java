@@ -2,30 +2,59 @@ package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.report.api.RedeploysResource;
+import org.bolabaden.outrider.report.stages.LocalCopies;
 
 /**
  * Holds and releases the requests of a redeploy's sites that have no other copy, and tells the operator what became of
  * them.
  */
 final class HeldRequests {
+
     private final Terminal terminal;
     private final RedeployLease lease;
-    private final Duration limit;
+    private final HostCommands host;
+    private final Times times;
+    private final Set<String> healthy = new HashSet<>();
     private boolean holding;
-    private boolean complete;
+    private boolean lost;
+    private Map<String, Long> unfinished = Map.of();
+    private Map<String, LocalCopies.Tally> atRelease = Map.of();
 
-    HeldRequests(Terminal terminal, RedeployLease lease, Duration limit) {
+    /**
+     * The times of a hold.
+     *
+     * @param limit how long a request may wait
+     * @param finish how long the running requests may take
+     */
+    record Times(Duration limit, Duration finish) {
+
+        /** The limit outlasts Docker's first health check, and has room for a rollback. */
+        static final Times USUAL = new Times(Duration.ofMinutes(1), Duration.ofSeconds(10));
+
+        /** Returns the times for {@code --hold}. */
+        static Times of(Duration limit) {
+            return new Times(
+                    SiteHold.Limit.require(limit), Collections.max(List.of(limit.dividedBy(3), Duration.ofSeconds(1))));
+        }
+    }
+
+    HeldRequests(Terminal terminal, RedeployLease lease, HostCommands host, Times times) {
         this.terminal = terminal;
         this.lease = lease;
-        this.limit = limit;
-        this.complete = lease.notHeld().isEmpty();
+        this.host = host;
+        this.times = times;
     }
 
     /**
@@ -33,30 +62,55 @@ final class HeldRequests {
      *
      * @param anyway whether to go on if the proxies do not follow
      */
-    void hold(boolean anyway) throws Exception {
-        if (lease.held().isEmpty()) {
+    void hold(RedeployAffectedBackends target, boolean anyway) throws Exception {
+        if (lease.held().isEmpty() || holding) {
             return;
         }
         try {
-            long running =
-                    ProgressSpinner.during(terminal, "waiting for running requests to end", () -> lease.hold(limit));
+            unfinished = ProgressSpinner.during(
+                    terminal, "waiting for running requests to end", () -> lease.hold(times.limit(), times.finish()));
             holding = true;
-            terminal.say("there is no other copy of " + String.join(", ", lease.held())
-                    + "; its requests wait for up to " + DurationText.of(limit));
-            if (running > 0) {
-                complete = false;
-                terminal.say(count(running) + " did not finish in time, and will end with the old container");
+            terminal.say("there is no other copy of " + target.titles(lease.held()) + "; its requests wait for up to "
+                    + DurationText.of(times.limit()));
+            if (!unfinished.isEmpty()) {
+                terminal.say(count(Collections.max(unfinished.values()))
+                        + " did not finish in time, and will end with the old container");
             }
         } catch (SidecarClient.RefusedException refused) {
             if (!anyway) {
                 throw refused;
             }
-            complete = false;
             terminal.say(refused.getMessage() + "; continuing because of --anyway");
         }
     }
 
-    /** Lets the waiting requests go on. */
+    /**
+     * Returns true if a starting container's health check passes. Docker first runs it after a whole interval, which is too
+     * long while requests wait.
+     */
+    boolean passesEarly(ContainerRun container) throws InterruptedException {
+        if (holding
+                && !healthy.contains(container.id())
+                && (container.healthCheck().isEmpty() || host.passesHealthCheck(container))) {
+            healthy.add(container.id());
+            lease.passedEarly(container.id());
+        }
+        return healthy.contains(container.id());
+    }
+
+    /** Lets the waiting requests go on, no faster than their site's rate limit passes them. */
+    void releaseInTurn() throws Exception {
+        try {
+            while (holding && ProgressSpinner.during(terminal, "releasing the requests", lease::pace) > 0) {
+                lease.renewNow();
+            }
+        } catch (SidecarClient.RefusedException ended) {
+            lost = true;
+        }
+        release();
+    }
+
+    /** Lets all waiting requests go on. */
     void release() {
         if (!holding) {
             return;
@@ -64,15 +118,18 @@ final class HeldRequests {
         holding = false;
         try {
             RedeploysResource.HoldResult result = lease.release();
+            atRelease = result.tallies();
             terminal.say(waited(result));
             if (result.turnedAway() > 0) {
-                terminal.say(terminal.doubtful(count(result.turnedAway())
-                        + " got the maintenance page, past the limit of " + DurationText.of(limit) + " (--hold) or of "
-                        + SiteHold.MAX_WAITING + " waiting requests"));
+                lost = true;
+                terminal.say(terminal.bad(count(result.turnedAway())
+                        + " got the maintenance page, since no container answered within "
+                        + DurationText.of(times.limit())
+                        + " (--hold), or more than " + SiteHold.MAX_WAITING + " waited"));
             }
         } catch (IOException ended) {
-            complete = false;
-            terminal.say(terminal.doubtful(ended.getMessage() + "; requests may have failed"));
+            lost = true;
+            terminal.say(terminal.bad(ended.getMessage() + "; requests may have failed"));
         }
     }
 
@@ -83,32 +140,30 @@ final class HeldRequests {
                         + result.longestMs() % 1_000 / 100 + " s";
     }
 
-    private static String count(long requests) {
+    static String count(long requests) {
         return requests + (requests == 1 ? " request" : " requests");
     }
 
-    /**
-     * Returns true unless the replacement itself may have failed requests, which then say nothing of the new release.
-     */
-    boolean protectedAll() {
-        return complete;
+    /** Returns true if the hold itself has failed a client, or may have. */
+    boolean hasLostAny() {
+        return lost;
     }
 
-    /** Gives the redeploy's lock back. */
-    void close() {
-        lease.close();
+    /** Returns how many requests of each service were still running when the command began. */
+    Map<String, Long> unfinished() {
+        return unfinished;
+    }
+
+    /** Returns what Traefik had counted for each service whose requests have waited, when they went on. */
+    Map<String, LocalCopies.Tally> atRelease() {
+        return atRelease;
     }
 
     boolean areHeld() {
-        return !lease.held().isEmpty();
+        return holding;
     }
 
-    /**
-     * Returns the sites to keep closed after a bad release. Closing reloads HAProxy, so the sidecar first reads its
-     * counts.
-     */
-    List<String> toClose() {
-        lease.renewNow();
-        return lease.closable();
+    Duration limit() {
+        return times.limit();
     }
 }

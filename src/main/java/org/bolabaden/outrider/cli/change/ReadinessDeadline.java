@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * How much longer {@code redeploy} waits for a new container. The time in which Docker calls the container starting
@@ -16,9 +18,18 @@ record ReadinessDeadline(Duration timeout, Duration total) {
      */
     static final ReadinessDeadline USUAL = new ReadinessDeadline(Duration.ofSeconds(60), Duration.ofMinutes(15));
 
+    // A command that was slow leaves the container this long all the same.
+    private static final Duration AT_LEAST = Duration.ofSeconds(10);
+
     /** Returns the limit for {@code --timeout}, which applies even while Docker calls the container starting. */
     static ReadinessDeadline of(Duration timeout) {
         return new ReadinessDeadline(timeout, timeout);
+    }
+
+    /** Returns the usual limit cut to that time. One that the user has given stays. */
+    ReadinessDeadline within(Duration time) {
+        Duration left = Collections.max(List.of(time, AT_LEAST));
+        return equals(USUAL) ? of(left) : this;
     }
 
     ReadinessDeadline after(Duration waited, boolean starting) {

@@ -3,71 +3,193 @@ package org.bolabaden.outrider.cli.change;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
- * if the container has one, and its page works.
- *
- * @param hurried true if requests are waiting. A healthy container's next check may be ten seconds away, which is then
- *     too long
+ * Waits until the new containers of a redeployment answer: the sidecar's checks pass, so does a container's own health
+ * check, and its page works. A crash ends the wait at once. Not thread-safe.
  */
-record ReadinessWait(
-        SidecarClient sidecar,
-        RedeployAffectedBackends target,
-        ReplacedContainers containers,
-        RedeploySmokeCheck smokeCheck,
-        boolean hurried) {
+final class ReadinessWait {
+
     private static final Duration POLL = Duration.ofMillis(250);
     /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int REQUIRED_PASSES = 2;
     /** Within this time the sidecar and Traefik have heard of Docker's last event. */
     private static final Duration SETTLING = Duration.ofSeconds(1);
+    /** An application that starts may fail its first requests. */
+    private static final Duration OWN_ERRORS = Duration.ofSeconds(2);
 
-    /** Waits for the new container. Returns empty once it is healthy, or the time waited if the limit ran out first. */
-    Optional<Duration> failsAfter(ReadinessDeadline deadline) throws InterruptedException {
+    private final SidecarClient sidecar;
+    private final ReplacedContainers containers;
+    private final HeldRequests requests;
+    private final RedeploySmokeCheck smokeCheck;
+    private final Set<String> givenUp = new HashSet<>();
+    private RedeployAffectedBackends target;
+
+    /**
+     * Why a release has failed.
+     *
+     * @param services those that do not answer
+     * @param containers those that are to blame, if Docker tells
+     */
+    record Failure(Duration waited, String fault, Set<String> services, List<ContainerRun> containers) {}
+
+    /** Asks the old containers for their pages. */
+    ReadinessWait(SidecarClient sidecar, ReplacedContainers containers, HeldRequests requests) {
+        this.sidecar = sidecar;
+        this.containers = containers;
+        this.requests = requests;
+        this.target = containers.target();
+        this.smokeCheck = new RedeploySmokeCheck(sidecar, target);
+    }
+
+    /** Leaves a failure's services and containers out of later waits. Returns true if other services are left. */
+    boolean giveUp(Failure failure) {
+        failure.containers().forEach(container -> givenUp.add(container.id()));
+        target = target.only(service -> !failure.services().contains(service.name()));
+        return !target.services().isEmpty()
+                && !(failure.services().isEmpty() && failure.containers().isEmpty());
+    }
+
+    /**
+     * Waits for the successors of these containers. Returns empty once all are healthy.
+     *
+     * @param strict whether a page's own error ends the wait too
+     */
+    Optional<Failure> failure(List<ContainerRun> before, ReadinessDeadline deadline, boolean strict)
+            throws InterruptedException {
         Instant begin = Instant.now();
         long start = System.nanoTime();
         Duration waited = Duration.ZERO;
         Map<String, Set<Instant>> passed = new TreeMap<>();
         Deadline settled = Deadline.after(SETTLING);
-        for (ReadinessDeadline left = deadline; !left.isOver(); ) {
-            Optional<UnreadyContainer> unready = containers.unready();
+        Deadline patience = Deadline.after(OWN_ERRORS);
+        for (ReadinessDeadline left = deadline; ; ) {
+            ContainerChanges changes = changes(before);
+            Optional<Failure> crash = crash(changes, waited);
+            if (crash.isPresent()) {
+                return crash;
+            }
+            List<ContainerRun> unready = unready(changes);
             List<ServiceJson.Backend> present = currentBackends();
-            if (!areAll(present.stream().filter(ReadinessWait::isHealthy).toList())) {
+            Map<String, String> pages = new TreeMap<>(smokeCheck.faults());
+            pages.keySet().retainAll(target.names());
+            Set<String> failing = new TreeSet<>(pages.keySet());
+            failing.addAll(
+                    lacking(present.stream().filter(ReadinessWait::isHealthy).toList()));
+            failing.addAll(servedBy(changes, unready));
+            if (!failing.isEmpty() || !unready.isEmpty()) {
                 settled = Deadline.after(SETTLING.plus(POLL));
             }
-            boolean checked = hurried ? settled.hasPassed() : passes(present, passed, begin);
-            if (unready.isEmpty() && smokeCheck.passes() && checked && smokeCheck.passesNow()) {
+            // A healthy container's next check may be ten seconds away, which is too long while requests wait.
+            Set<String> unchecked = requests.areHeld() ? Set.of() : lacking(checkedTwice(present, passed, begin));
+            if (settled.hasPassed() && unchecked.isEmpty()) {
                 return Optional.empty();
+            }
+            Optional<String> ownError = pages.values().stream()
+                    .filter(PathObservation::tellsOfOwnError)
+                    .findFirst();
+            patience = ownError.isPresent() ? patience : Deadline.after(OWN_ERRORS);
+            if ((strict && patience.hasPassed()) || left.isOver()) {
+                failing.addAll(unchecked);
+                String fault = ownError.or(() -> unready.stream()
+                                .map(one -> one.state().description())
+                                .findFirst())
+                        .orElseGet(() -> fault(present, pages));
+                return Optional.of(new Failure(
+                        Collections.min(List.of(waited, deadline.total())),
+                        fault,
+                        failing,
+                        blamed(changes, unready, failing)));
             }
             Thread.sleep(POLL);
             Duration iteration = Duration.ofNanos(System.nanoTime() - start).minus(waited);
             waited = waited.plus(iteration);
-            left = left.after(
-                    iteration, unready.filter(UnreadyContainer::starting).isPresent());
+            left = left.after(iteration, unready.stream().anyMatch(ReadinessWait::isStarting));
         }
-        return Optional.of(waited.compareTo(deadline.total()) < 0 ? waited : deadline.total());
     }
 
-    /**
-     * Records the checks that each backend has passed in a row, and returns whether all backends have passed enough.
-     */
-    private boolean passes(List<ServiceJson.Backend> present, Map<String, Set<Instant>> passed, Instant begin) {
+    /** Returns the failure of a container that has crashed by now. */
+    Optional<Failure> crash(List<ContainerRun> before) {
+        return crash(changes(before), Duration.ZERO);
+    }
+
+    private Optional<Failure> crash(ContainerChanges changes, Duration waited) {
+        Map<ContainerRun, String> crashed = changes.crashed();
+        crashed.keySet().removeIf(one -> givenUp.contains(one.id()));
+        List<ContainerRun> blamed = List.copyOf(crashed.keySet());
+        return crashed.values().stream()
+                .findFirst()
+                .map(fault -> new Failure(waited, fault, servedBy(changes, blamed), blamed));
+    }
+
+    /** A service that the project's files no longer have is not waited for. */
+    private ContainerChanges changes(List<ContainerRun> before) {
+        ContainerChanges changes = new ContainerChanges(before, containers.now(before));
+        if (containers.project().isPresent() && changes.now().stream().anyMatch(ContainerRun::runs)) {
+            target = target.only(service -> {
+                Set<String> own = RedeployAffectedBackends.containersOf(Stream.of(service));
+                return own.isEmpty() || !changes.removed().containsAll(own);
+            });
+        }
+        return changes;
+    }
+
+    private List<ContainerRun> unready(ContainerChanges changes) throws InterruptedException {
+        Set<String> serving = containers.project().isPresent()
+                ? RedeployAffectedBackends.containersOf(target.services().stream())
+                : changes.namesOf(changes.now().stream());
+        List<ContainerRun> unready = new ArrayList<>();
+        for (ContainerRun one : changes.unready(serving).toList()) {
+            if (!givenUp.contains(one.id()) && !(isStarting(one) && requests.passesEarly(one))) {
+                unready.add(one);
+            }
+        }
+        return unready;
+    }
+
+    private static boolean isStarting(ContainerRun one) {
+        return one.container().health() == Container.Health.STARTING;
+    }
+
+    /** Returns the services of these containers. A service whose containers the sidecar cannot name may have any. */
+    private Set<String> servedBy(ContainerChanges changes, List<ContainerRun> some) {
+        Set<String> names = changes.namesOf(some.stream());
+        return Set.copyOf(target.only(service -> {
+                    Set<String> own = RedeployAffectedBackends.containersOf(Stream.of(service));
+                    return own.isEmpty() ? !some.isEmpty() : !Collections.disjoint(own, names);
+                })
+                .names());
+    }
+
+    private List<ContainerRun> blamed(ContainerChanges changes, List<ContainerRun> unready, Set<String> failing) {
+        return changes.now().stream()
+                .filter(one -> unready.contains(one) || !Collections.disjoint(servedBy(changes, List.of(one)), failing))
+                .toList();
+    }
+
+    /** Records the checks that each backend has passed in a row, and returns those that have passed enough. */
+    private static List<ServiceJson.Backend> checkedTwice(
+            List<ServiceJson.Backend> present, Map<String, Set<Instant>> passed, Instant begin) {
         for (ServiceJson.Backend backend : present) {
-            Set<Instant> passes =
-                    passed.computeIfAbsent(RedeployAffectedBackends.id(backend), first -> new HashSet<>());
+            Set<Instant> passes = passed.computeIfAbsent(RedeployAffectedBackends.id(backend), _ -> new HashSet<>());
             backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
                 if (!check.passed()) {
                     passes.clear();
@@ -76,12 +198,11 @@ record ReadinessWait(
                 }
             });
         }
-        List<ServiceJson.Backend> healthy = present.stream()
+        return present.stream()
                 .filter(backend -> passed.getOrDefault(RedeployAffectedBackends.id(backend), Set.of())
                                 .size()
                         >= REQUIRED_PASSES)
                 .toList();
-        return areAll(healthy);
     }
 
     /** Updates in quick succession make a backend count as flapping, which says nothing of its release. */
@@ -90,10 +211,11 @@ record ReadinessWait(
                 && backend.lastCheck().filter(check -> check.passed()).isPresent();
     }
 
-    /** A container that publishes another port is another backend, so they are counted and not compared. */
-    private boolean areAll(List<ServiceJson.Backend> healthy) {
-        return target.services().stream()
-                .allMatch(service -> count(healthy, service) >= Math.max(1, count(target.backends(), service)));
+    /** Returns the services with too few of these backends. One that publishes another port is another, so they are only counted. */
+    private Set<String> lacking(List<ServiceJson.Backend> healthy) {
+        return Set.copyOf(target.only(
+                        service -> count(healthy, service) < Math.max(1, count(target.backends(), service)))
+                .names());
     }
 
     private static long count(List<ServiceJson.Backend> backends, ServiceJson.Service service) {
@@ -107,8 +229,7 @@ record ReadinessWait(
      * empty while the sidecar restarts.
      */
     private List<ServiceJson.Backend> currentBackends() {
-        Set<String> services =
-                target.services().stream().map(ServiceJson.Service::name).collect(Collectors.toSet());
+        List<String> services = target.names();
         try {
             return sidecar.list("/api/v1/services", ServiceJson.Service.class).stream()
                     .filter(service -> services.contains(service.name()))
@@ -120,29 +241,17 @@ record ReadinessWait(
         }
     }
 
-    /** Returns why the new container is not healthy, according to Docker or to the last checks. */
-    String fault() {
-        return containers
-                .unready()
-                .map(UnreadyContainer::toString)
-                .or(this::gone)
-                .or(smokeCheck::fault)
-                .orElseGet(this::failedChecks);
-    }
-
-    private Optional<String> gone() {
-        return currentBackends().stream()
-                        .allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))
-                ? Optional.of("its container has exited, or lacks its Traefik labels")
-                : Optional.empty();
-    }
-
-    private String failedChecks() {
-        String faults = currentBackends().stream()
+    private static String fault(List<ServiceJson.Backend> present, Map<String, String> pages) {
+        if (present.stream().allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))) {
+            return "its container has exited, or lacks its Traefik labels";
+        }
+        String checks = present.stream()
                 .flatMap(backend -> backend.lastCheck().stream())
                 .flatMap(check -> check.reason().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return faults.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : faults;
+        return pages.values().stream()
+                .findFirst()
+                .orElse(checks.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : checks);
     }
 }

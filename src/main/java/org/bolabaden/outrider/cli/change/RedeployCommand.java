@@ -1,9 +1,11 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
-import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
@@ -11,37 +13,42 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.health.drain.SiteHold;
-import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
-import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code outrider redeploy NAME -- COMMAND} replaces a container while other nodes serve its clients, or while their
+ * {@code outrider redeploy -- COMMAND} replaces containers while other nodes serve their clients, or while their
  * requests wait.
  */
 @Command(
         name = "redeploy",
-        customSynopsis = "outrider redeploy [--anyway] [--hold=TIME] [--timeout=TIME] NAME -- COMMAND...",
+        customSynopsis =
+                "outrider redeploy [--rollback] [--anyway] [--hold=TIME] [--timeout=TIME] [NAME] -- COMMAND...",
         description = {
-            "Replaces a container on this node with zero downtime: drains it, or holds its requests if there is no other copy,"
-                    + " runs the command, and restores its traffic when the new container is healthy.",
-            "Exit code: that of the command if it fails; 1 if the new container is unhealthy or fails requests."
+            "Updates a Compose project on this node with zero downtime: drains its containers, or holds their requests if there is no"
+                    + " other copy, runs the command, and restores the traffic when the new containers are healthy.",
+            "Exit code: that of the command if it fails; 1 if the release has failed, or a client's request has."
         })
 public final class RedeployCommand extends BaseCommand {
-    @Parameters(index = "0", paramLabel = "NAME", description = "The container's site, or its name in Traefik")
-    private String name = "";
+
+    /** The installer's wrapper sets this to the directory in which the command was typed, and runs the command itself. */
+    private static final String WRAPPER_DIRECTORY = "BOLABADEN_DIRECTORY";
 
     @Parameters(
-            index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
-            description = "The command that replaces the container, such as docker compose up -d NAME")
-    private List<String> command = List.of();
+            description =
+                    "The command that replaces the containers, such as docker compose up -d. A NAME before -- limits the"
+                            + " redeploy to the containers of one site, of HOST/PATH, or of a name in Traefik")
+    private List<String> words = List.of();
+
+    @Option(
+            names = "--rollback",
+            description =
+                    "Start the previous images again if a container crashes or its page fails, while the requests still wait")
+    private boolean rollback;
 
     @Option(
             names = "--anyway",
@@ -52,14 +59,14 @@ public final class RedeployCommand extends BaseCommand {
             names = "--hold",
             paramLabel = "TIME",
             description =
-                    "How long requests may wait for a site's only container, up to 5m; then they get the maintenance page (default: 30s)")
-    private String hold = "30s";
+                    "How long requests may wait for a site's only container, up to 5m; then they get the maintenance page (default: 1m)")
+    private @Nullable String hold;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             description = "How long to wait for sessions to end, and for the new container (default: 60s, not counting"
-                    + " the time while its Docker health status is 'starting')")
+                    + " the time while its Docker health status is 'starting'; with --rollback, half of --hold)")
     private @Nullable String timeout;
 
     @Override
@@ -71,66 +78,83 @@ public final class RedeployCommand extends BaseCommand {
                         .map(ReadinessDeadline::of)
                         .orElseThrow(
                                 () -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
-        Duration holdLimit = holdLimit();
+        HeldRequests.Times times = holdTimes();
+        List<String> command = command();
+        Optional<String> name = Optional.of(words.getFirst()).filter(_ -> command.size() < words.size());
         NodeSettings settings = files().settings();
         SidecarClient sidecar = new SidecarClient(settings);
-        List<DrainsJson.Drain> drains = sidecar.list("/api/v1/drains", DrainsJson.Drain.class);
-        RedeployAffectedBackends target = target(sidecar, DrainsLeftByFailedRedeploys.of(drains, settings.node()));
-        ClosedSites closed = ClosedSites.among(target.names(), drains);
-        List<String> alone =
-                target.alone().stream().filter(site -> !closed.includes(site)).toList();
+        RedeployScope scope = RedeployScope.find(sidecar, settings, name, project(command));
+        RedeployAffectedBackends target = scope.containers().target();
+        if (rollback && !scope.isOfCompose()) {
+            throw new IOException(
+                    "--rollback needs the containers of one Compose project, and Docker's socket; leave it out");
+        }
         try (RedeployLease lease = ProgressSpinner.during(
-                terminal, "asking the other nodes", () -> RedeployLease.take(sidecar, target.names(), alone))) {
+                terminal,
+                "asking the other nodes",
+                () -> RedeployLease.take(sidecar, target.names(), scope.toHold()))) {
+            RedeployExposure exposure = scope.exposure(lease.authServers());
             lease.notHeld()
-                    .forEach((site, why) -> terminal.say("the requests for " + site + " cannot be held: " + why));
-            boolean downtime = !lease.notHeld().isEmpty();
-            if (downtime
-                    && !anyway
-                    && !agreed(terminal, String.join(", ", lease.notHeld().keySet()))) {
+                    .forEach((site, why) -> terminal.say(
+                            "the requests for " + target.titles(List.of(site)) + " cannot be held: " + why));
+            scope.unmoved()
+                    .forEach(service -> terminal.say(
+                            service + " is not drained, since that would move its writes; to drain it, name it"));
+            exposure.warnings().forEach(terminal::say);
+            List<String> down = scope.needingConsent(lease.notHeld().keySet());
+            if (!down.isEmpty() && !anyway && !agreed(terminal, target.titles(down))) {
                 terminal.say("nothing was changed; to skip the confirmation, add --anyway");
                 return BAD_USAGE;
             }
             boolean throughTraefik =
                     settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
-            // The installer's wrapper runs the user's command on the host, and gives this program one that waits for
-            // it.
-            String typed = System.getenv().getOrDefault("BOLABADEN_COMMAND", String.join(" ", command));
-            return new Redeployment(
-                            terminal,
-                            sidecar,
-                            new ReplacedContainers(
-                                    ReplacedContainers.docker(settings, System.getenv()),
-                                    target,
-                                    Stream.concat(Stream.of(name), Stream.of(typed.split(" ")))
-                                            .toList()),
-                            new Redeployment.Options(
-                                    anyway || downtime,
-                                    throughTraefik,
-                                    deadline,
-                                    System.getenv().containsKey("BOLABADEN_LOGS")),
-                            new HeldRequests(terminal, lease, holdLimit),
-                            closed)
-                    .run(command, typed);
+            HostCommands host = System.getenv().containsKey(WRAPPER_DIRECTORY)
+                    ? new WrapperHostCommands(terminal)
+                    : new DirectHostCommands(terminal, command);
+            Redeployment.Options options = new Redeployment.Options(
+                    String.join(" ", command), anyway || !down.isEmpty(), rollback, throughTraefik, deadline, times);
+            return new Redeployment(terminal, sidecar, host, lease, scope.containers(), scope.closed(), options)
+                    .run(scope.toDrain(), exposure.dependents());
         }
     }
 
-    private RedeployAffectedBackends target(SidecarClient sidecar, DrainsLeftByFailedRedeploys left)
-            throws IOException {
-        List<ServiceJson.Service> services = sidecar.list("/api/v1/services", ServiceJson.Service.class);
-        DiscoveredRoutesJson.Discovered discovered =
-                sidecar.get("/api/v1/discovered", DiscoveredRoutesJson.Discovered.class);
+    /** Returns the words after {@code --}. Without that, the first word is the name. */
+    private List<String> command() {
+        List<String> typed = spec().commandLine().getParseResult().originalArgs();
+        int named = typed.contains("--") ? words.size() - (typed.size() - typed.indexOf("--") - 1) : 1;
+        if (named > 1 || named == words.size()) {
+            throw misused(
+                    "expected at most one name, then -- and the command, as in: outrider redeploy -- docker compose up -d");
+        }
+        return words.subList(named, words.size());
+    }
+
+    /** Compose takes the directory's name as the shell has it, with its symbolic links. */
+    private static TypedComposeCommand project(List<String> command) {
+        Map<String, String> environment = System.getenv();
+        Path real = Path.of("").toAbsolutePath();
+        Path directory = Optional.ofNullable(environment.get(WRAPPER_DIRECTORY))
+                .map(Path::of)
+                .or(() -> Optional.ofNullable(environment.get("PWD"))
+                        .map(Path::of)
+                        .filter(shells -> leadsTo(shells, real)))
+                .orElse(real);
+        return new TypedComposeCommand(command, directory, environment.getOrDefault("COMPOSE_PROJECT_NAME", ""));
+    }
+
+    private static boolean leadsTo(Path one, Path other) {
         try {
-            return RedeployAffectedBackends.find(name, services, discovered.applications(), left);
-        } catch (IOException unknown) {
-            throw RedeployAffectedBackends.localOnly(name, discovered.atHome())
-                    .map(IOException::new)
-                    .orElse(unknown);
+            return Files.isSameFile(one, other);
+        } catch (IOException gone) {
+            return false;
         }
     }
 
-    private Duration holdLimit() {
+    private HeldRequests.Times holdTimes() {
         try {
-            return DurationText.parse(hold).map(SiteHold.Limit::require).orElseThrow(IllegalArgumentException::new);
+            return hold == null
+                    ? HeldRequests.Times.USUAL
+                    : DurationText.parse(hold).map(HeldRequests.Times::of).orElseThrow(IllegalArgumentException::new);
         } catch (IllegalArgumentException wrong) {
             throw misused("--hold is '" + hold + "', expected a duration from 1s to 5m");
         }

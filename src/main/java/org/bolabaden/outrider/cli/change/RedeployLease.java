@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.report.api.RedeploysResource;
+import org.bolabaden.outrider.report.stages.LocalCopies;
 import org.bolabaden.outrider.report.stages.RedeployHolds;
 
 /**
@@ -41,26 +42,10 @@ final class RedeployLease implements AutoCloseable {
                         services.stream().map(name -> "service=" + SidecarClient.encode(name)),
                         toHold.stream().map(name -> "hold=" + SidecarClient.encode(name)))
                 .collect(Collectors.joining("&", "?", ""));
-        try {
-            RedeployLease lease = new RedeployLease(
-                    sidecar, ApiJsonMapper.read(sidecar.post(PATH + query), RedeploysResource.RedeployLock.class));
-            lease.renewals.start();
-            return lease;
-        } catch (SidecarClient.RefusedException refused) {
-            if (!refused.isUnknown()) {
-                throw refused;
-            }
-            return ofEarlierRelease(sidecar, toHold);
-        }
-    }
-
-    private static RedeployLease ofEarlierRelease(SidecarClient sidecar, List<String> toHold) {
-        Map<String, String> notHeld = new TreeMap<>();
-        toHold.forEach(service -> notHeld.put(service, "the running sidecar is of an earlier release; restart it"));
-        RedeployLease none =
-                new RedeployLease(sidecar, new RedeploysResource.RedeployLock("", List.of(), notHeld, false));
-        none.closed = true;
-        return none;
+        RedeployLease lease = new RedeployLease(
+                sidecar, ApiJsonMapper.read(sidecar.post(PATH + query), RedeploysResource.RedeployLock.class));
+        lease.renewals.start();
+        return lease;
     }
 
     private void renew() {
@@ -92,16 +77,37 @@ final class RedeployLease implements AutoCloseable {
         return lock.notHeld();
     }
 
-    /** Returns the held services, unless closing them would close another container's path too. */
-    List<String> closable() {
-        return lock.closable() ? lock.held() : List.of();
+    /** Returns the auth servers of each host of this node, as {@code HOST:PORT}. */
+    Map<String, Set<String>> authServers() {
+        return lock.authServers();
     }
 
-    /** Has new requests wait, and returns how many running ones have not finished in their time. */
-    long hold(Duration limit) throws IOException {
-        return ApiJsonMapper.read(
-                        sidecar.post(path("/hold?limit=" + limit.toMillis() + "ms")), RedeploysResource.HoldStart.class)
+    /** Has new requests wait, and returns how many running ones of each service have not finished in their time. */
+    Map<String, Long> hold(Duration limit, Duration finish) throws IOException {
+        String query = "?limit=" + limit.toMillis() + "ms&finish=" + finish.toMillis() + "ms";
+        return ApiJsonMapper.read(sidecar.post(path("/hold" + query)), RedeploysResource.HoldStart.class)
                 .running();
+    }
+
+    /** Has the container count as healthy before Docker says so, where the sidecar can tell Traefik that. */
+    void passedEarly(String container) {
+        tryCall(() -> sidecar.post(path("/healthy/" + SidecarClient.encode(container))));
+    }
+
+    /** Returns what Traefik has counted for each service with labels; none if that cannot be read. */
+    Map<String, LocalCopies.Tally> tallies() {
+        try {
+            return ApiJsonMapper.read(sidecar.post(path("/tallies")), RedeploysResource.Tallies.class)
+                    .services();
+        } catch (IOException silent) {
+            return Map.of();
+        }
+    }
+
+    /** Lets requests go on as fast as their rate limit passes them, and returns how many still wait after some seconds. */
+    long pace() throws IOException {
+        return ApiJsonMapper.read(sidecar.post(path("/pace")), RedeploysResource.HoldQueue.class)
+                .queued();
     }
 
     RedeploysResource.HoldResult release() throws IOException {

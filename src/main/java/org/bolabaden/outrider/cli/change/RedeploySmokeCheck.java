@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.report.api.CopiesResource;
@@ -17,13 +19,13 @@ import org.bolabaden.outrider.support.time.Deadline;
  * that a release works.
  */
 final class RedeploySmokeCheck {
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     private final SidecarClient sidecar;
     private final List<String> sites;
     private final Set<String> judgedBefore;
     private Deadline next = Deadline.after(Duration.ZERO);
-    private Optional<String> fault = Optional.empty();
+    private Map<String, String> faults = Map.of();
 
     /** Asks the old container first, to learn of which sites a response can be expected. */
     RedeploySmokeCheck(SidecarClient sidecar, RedeployAffectedBackends target) {
@@ -37,24 +39,15 @@ final class RedeploySmokeCheck {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Returns true if the new container serves. It asks at most every two seconds, since the application may be
-     * starting.
-     */
-    boolean passes() {
-        return next.hasPassed() ? passesNow() : fault.isEmpty();
-    }
-
-    /** Asks at once. An earlier result may be of a time when the node had no container to ask. */
-    boolean passesNow() {
-        fault = sites.stream().flatMap(site -> faultOf(site).stream()).findFirst();
-        next = Deadline.after(PAUSE);
-        return fault.isEmpty();
-    }
-
-    /** Returns what was wrong with the last response. */
-    Optional<String> fault() {
-        return fault;
+    /** Returns what is wrong with each site's response. It asks at most twice a second, since the application may be starting. */
+    Map<String, String> faults() {
+        if (next.hasPassed()) {
+            Map<String, String> found = new TreeMap<>();
+            sites.forEach(site -> faultOf(site).ifPresent(fault -> found.put(site, fault)));
+            faults = found;
+            next = Deadline.after(PAUSE);
+        }
+        return faults;
     }
 
     private Optional<String> faultOf(String site) {
@@ -69,8 +62,8 @@ final class RedeploySmokeCheck {
             JsonNode response = sidecar.post("/api/v1/copies/" + SidecarClient.encode(site) + "/trials");
             return new CopiesResource.CopyTrial(
                     response.path("outcome").asText(), response.path("text").asText());
-        } catch (IOException restartingOrOlder) {
-            return new CopiesResource.CopyTrial("unknown", String.valueOf(restartingOrOlder.getMessage()));
+        } catch (IOException restarting) {
+            return new CopiesResource.CopyTrial("unknown", String.valueOf(restarting.getMessage()));
         }
     }
 }

@@ -2,27 +2,29 @@ package org.bolabaden.outrider.cli.change;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
-import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 
 /**
- * The containers that a redeployment replaces, and their health according to Docker. A Compose service name does not
- * identify them: many projects have a {@code web}, and an unhealthy one in another project must not keep this one
- * drained.
+ * The containers that a redeployment replaces. A Compose service name does not identify them: many projects have a
+ * {@code web}, and an unhealthy one in another project must not keep this one drained.
  *
  * @param docker empty if the command talks to a Docker on another host
  * @param words the name that the user gave, followed by the arguments of the command
+ * @param project the Compose project, if all its containers count
  */
-record ReplacedContainers(Optional<DockerApi> docker, RedeployAffectedBackends target, List<String> words) {
+record ReplacedContainers(
+        Optional<DockerApi> docker, RedeployAffectedBackends target, List<String> words, Optional<String> project) {
+
     private static final String UNIX = "unix://";
 
     /**
@@ -41,48 +43,22 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployAffectedBackends t
     }
 
     /**
-     * Returns a container that is starting, or else one that is unhealthy. The result is also empty if Docker does not
-     * answer; Outrider's checks then decide alone.
+     * Returns the containers as they are now, the newest first, with the successors of some earlier ones. It is empty if
+     * Docker does not answer; Outrider's checks then decide alone.
      */
-    Optional<UnreadyContainer> unready() {
+    List<ContainerRun> now(List<ContainerRun> earlier) {
+        Predicate<Container> follows = container -> earlier.stream()
+                .map(ContainerRun::container)
+                .anyMatch(old ->
+                        old.name().equals(container.name()) && old.project().equals(container.project()));
         try {
             return docker.isEmpty()
-                    ? Optional.empty()
-                    : docker.get().unready().stream()
-                            .filter(one -> includes(one.container()))
-                            .max(Comparator.comparing(UnreadyContainer::starting));
+                    ? List.of()
+                    : docker.get()
+                            .runs(container ->
+                                    !container.isOneOff() && (includes(container) || follows.test(container)));
         } catch (IOException silent) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the image that runs now. After a pull has taken its tag, Docker names it by its id. */
-    Optional<String> image() {
-        try {
-            return docker.isEmpty()
-                    ? Optional.empty()
-                    : docker.get().containers().stream()
-                            .filter(this::includes)
-                            .map(Container::image)
-                            .filter(name -> !name.isEmpty())
-                            .findFirst();
-        } catch (IOException silent) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the name of the newest container, also if it has crashed. */
-    Optional<String> newest() {
-        try {
-            return docker.isEmpty()
-                    ? Optional.empty()
-                    : docker.get().allContainers().stream()
-                            .filter(container ->
-                                    includes(container) || (target.routers().isEmpty() && namesASite(container)))
-                            .map(Container::place)
-                            .findFirst();
-        } catch (IOException silent) {
-            return Optional.empty();
+            return List.of();
         }
     }
 
@@ -91,16 +67,21 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployAffectedBackends t
         return container.labels().entrySet().stream()
                 .filter(label -> label.getKey().startsWith("traefik.http.routers."))
                 .anyMatch(label -> target.services().stream()
-                        .anyMatch(site -> label.getValue().contains("`" + site.name() + "`")));
+                        .anyMatch(site -> label.getValue().equals("Host(`" + site.name() + "`)")));
     }
 
     boolean includes(Container container) {
-        if (words.contains(container.place())) {
+        if (project.isPresent()) {
+            return project.get().equals(container.project());
+        }
+        if (words.contains(container.place())
+                || RedeployAffectedBackends.containersOf(target.services().stream())
+                        .contains(container.place())) {
             return true;
         }
         // A discovered route is matched by router, because its backend has Traefik's port, not the container's.
         return target.routers().isEmpty()
-                ? hasBackendPort(container)
+                ? hasBackendPort(container) || namesASite(container)
                 : target.routers().stream().anyMatch(router -> hasRouter(container, router.replaceFirst("@.*", "")));
     }
 
@@ -117,7 +98,7 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployAffectedBackends t
      * Returns whether the router belongs to the container. Without router labels, Traefik names the router after the
      * Compose service and project, or after the container.
      */
-    private static boolean hasRouter(Container container, String router) {
+    static boolean hasRouter(Container container, String router) {
         String prefix = ("traefik.http.routers." + router + ".").toLowerCase(Locale.ROOT);
         return container.labels().keySet().stream()
                         .anyMatch(label -> label.toLowerCase(Locale.ROOT).startsWith(prefix))

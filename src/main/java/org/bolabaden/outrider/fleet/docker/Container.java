@@ -113,7 +113,7 @@ public record Container(
     }
 
     /** Returns its Compose project, or "" outside of one. */
-    String project() {
+    public String project() {
         return label("com.docker.compose.project").orElse("");
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.http.UnixConnection;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -76,12 +77,17 @@ public record DockerApi(Path socket) {
     }
 
     /**
-     * The running containers whose own health check does not pass, or has not passed yet.
+     * Returns the details of some containers, running or not, the newest first.
      *
      * @throws IOException as {@link #containers()} does
      */
-    public List<UnreadyContainer> unready() throws IOException {
-        return UnreadyContainer.read(list(version()));
+    public List<ContainerRun> runs(Predicate<Container> wanted) throws IOException {
+        String version = version();
+        return listAll(version)
+                .valueStream()
+                .filter(one -> wanted.test(ContainerListParser.container(one)))
+                .map(one -> ContainerRun.of(one, inspect(version, one.path("Id").asText())))
+                .toList();
     }
 
     JsonNode list(String version) throws IOException {

@@ -51,7 +51,9 @@ public final class DockerContainerWatcher implements Stage {
     private volatile List<SecondContainer> second = List.of();
     private volatile boolean subscribed;
     private boolean working;
-    // The fields below are used only by the worker's thread.
+    private final EarlyHealthVerdicts early = new EarlyHealthVerdicts();
+    private final Object reading = new Object();
+    // The fields below are guarded by the lock "reading".
     private final ContainerTransitionTracker transitions = new ContainerTransitionTracker();
     private final ContainerExitReasons exits = new ContainerExitReasons();
     private final ContainerUpdateTracker updates = new ContainerUpdateTracker();
@@ -129,7 +131,11 @@ public final class DockerContainerWatcher implements Stage {
         Instant begun = clock.instant();
         try {
             String version = api.version();
-            api.follow(version, SILENCE, () -> list(api, version), event -> onEvent(event, api, version));
+            api.follow(version, SILENCE, () -> list(api, version), event -> {
+                synchronized (reading) {
+                    onEvent(event, api, version);
+                }
+            });
             return AFTER_FAULT;
         } catch (IOException gone) {
             // A silent event stream is no fault yet. A hung Docker will not answer the next request either, while an
@@ -157,7 +163,7 @@ public final class DockerContainerWatcher implements Stage {
      * @throws IOException if Docker does not answer
      */
     public Listing listNow(KeyedMemoizer<String, ContainerStates.Requester> last) throws IOException {
-        DockerApi api = new DockerApi(socket.orElseThrow(() -> new IOException("discovery.docker is not set")));
+        DockerApi api = api();
         String version = api.version();
         JsonNode all = api.listAll(version);
         ContainerData data = volumes().expectedDataOf(all, () -> api.volumes(version), clock.instant());
@@ -176,9 +182,37 @@ public final class DockerContainerWatcher implements Stage {
         return volumes;
     }
 
+    /**
+     * Has a container that Docker calls starting count as healthy, since its health check has passed. Blocks.
+     *
+     * @throws IOException if Docker does not answer
+     */
+    public void passedEarly(String id) throws IOException {
+        DockerApi api = api();
+        early.passed(id);
+        list(api, api.version());
+        eventListener.run();
+    }
+
+    /** Returns the ids of the containers that count as healthy before Docker says so. */
+    public Set<String> healthyEarly() {
+        return early.ids();
+    }
+
+    private DockerApi api() throws IOException {
+        return new DockerApi(socket.orElseThrow(() -> new IOException("discovery.docker is not set")));
+    }
+
     private void list(DockerApi api, String version) throws IOException {
+        synchronized (reading) {
+            read(api, version);
+        }
+    }
+
+    private void read(DockerApi api, String version) throws IOException {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
+        early.correct(all);
         if (!subscribed) {
             volumes().subscribed(all);
         }
@@ -245,6 +279,9 @@ public final class DockerContainerWatcher implements Stage {
             pruned.pruned(happened);
             publish();
             return;
+        }
+        if (action.equals("die")) {
+            early.died(event.at("/Actor/ID").asText());
         }
         boolean outdated = switch (action) {
             case "die" -> died(container, attributes.path("exitCode").asInt(), clock.instant());

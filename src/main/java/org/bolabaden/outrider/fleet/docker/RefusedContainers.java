@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,7 @@ public record RefusedContainers(Map<String, String> entries) {
     public static final RefusedContainers NONE = new RefusedContainers(Map.of());
 
     private static final String HIDDEN = "hidden";
+    private static final String HEALTHY = ":healthy:";
 
     public RefusedContainers {
         entries = Collections.unmodifiableMap(new TreeMap<>(entries));
@@ -38,6 +40,13 @@ public record RefusedContainers(Map<String, String> entries) {
             entries.put(one.getKey().id(), one.getValue().orElse(HIDDEN));
         });
         return new RefusedContainers(entries);
+    }
+
+    /** Returns a copy with which Traefik takes these containers for healthy while Docker calls them starting. */
+    public RefusedContainers withHealthy(Set<String> ids) {
+        Map<String, String> all = new TreeMap<>(entries);
+        ids.forEach(id -> all.put(HEALTHY + id, "yes"));
+        return new RefusedContainers(all);
     }
 
     static RefusedContainers parse(String text) {
@@ -60,6 +69,8 @@ public record RefusedContainers(Map<String, String> entries) {
     /** Returns true if Traefik sees the container in the same way with either list. */
     public boolean treatsAlike(RefusedContainers other, ListedContainer container) {
         return has(container) == other.has(container)
+                && (!entries.containsKey(HEALTHY + container.id())
+                        || other.entries.containsKey(HEALTHY + container.id()))
                 && entries.getOrDefault(container.id(), HIDDEN)
                         .equals(other.entries.getOrDefault(container.id(), HIDDEN));
     }

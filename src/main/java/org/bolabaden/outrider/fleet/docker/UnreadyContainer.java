@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,11 +11,6 @@ import java.util.Optional;
 public record UnreadyContainer(Container container, boolean starting) {
     /** How the words about a starting container end. The peers of every release get only those words. */
     public static final String STARTING = " starting: its health check has not passed yet";
-
-    /** Finds the unready containers in Docker's list. */
-    static List<UnreadyContainer> read(JsonNode list) {
-        return list.valueStream().flatMap(one -> of(one).stream()).toList();
-    }
 
     static Optional<UnreadyContainer> of(JsonNode one) {
         Container container = ContainerListParser.container(one);

@@ -9,8 +9,15 @@ import java.util.Set;
  * refused and get no other application, its access control holds, and it keeps its rank.
  *
  * @param awaited the ids of the claims that stay for any time, because their name is down or a holder needs them
+ * @param held the rules whose requests a redeploy holds. Their routes do not count as stopped, since a stopped one
+ *     leaves its requests to the other paths of its host
  */
-public record StoppedContainerClaimRetention(Set<String> awaited, Instant now) {
+public record StoppedContainerClaimRetention(Set<String> awaited, Set<String> held, Instant now) {
+
+    /** Creates the rule for a node without a redeploy. */
+    public StoppedContainerClaimRetention(Set<String> awaited, Instant now) {
+        this(awaited, Set.of(), now);
+    }
 
     /** Long enough for a reboot, or for an update that pulls its image. */
     private static final Duration KEPT = Duration.ofMinutes(10);

@@ -218,8 +218,9 @@ final class DockerFilterUpdater implements AutoCloseable {
                     docker(decision).map(LocalPublishedServices::running).orElse(List.of()),
                     decision.discovered().orElseThrow().input().configured().registry());
             ContainerAdmission.Verdict verdict = admission.judge(listed.orElse(List.of()), known, inForce);
-            loaded &= verdict.refused().equals(inForce);
-            inForce = verdict.refused();
+            RefusedContainers next = verdict.refused().withHealthy(sources.docker.healthyEarly());
+            loaded &= next.equals(inForce);
+            inForce = next;
             second = verdict.second();
         });
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRoutes;
@@ -202,7 +203,15 @@ record ReportedRoutesCollector(
     private StoppedContainerClaimRetention retention() {
         Set<String> kept = new HashSet<>(previous.gone.kept(configuredNodes.self()));
         kept.addAll(previous.holders.kept());
-        return new StoppedContainerClaimRetention(kept, input.now());
+        Set<String> held = input.drains().holds().stream()
+                .filter(hold ->
+                        hold.returnListener().isPresent() && !hold.locked().isEmpty())
+                .flatMap(hold -> hold.held().stream())
+                .flatMap(name ->
+                        previous.state.flatMap(last -> last.running().registry().service(name)).stream())
+                .flatMap(service -> service.route().map(DiscoveredRoute::rule).stream())
+                .collect(Collectors.toSet());
+        return new StoppedContainerClaimRetention(kept, held, input.now());
     }
 
     private Map<String, List<InetAddress>> resolved() {

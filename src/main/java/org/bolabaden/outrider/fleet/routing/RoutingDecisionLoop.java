@@ -29,6 +29,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
@@ -307,6 +308,10 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
     /** Returns the reader of this node's Traefik, which is a stage of its own. */
     public TraefikPoller poller() {
         return sources.poller;
+    }
+
+    public DockerContainerWatcher docker() {
+        return sources.docker;
     }
 
     /** Returns what this node's own connections show of the other nodes. */

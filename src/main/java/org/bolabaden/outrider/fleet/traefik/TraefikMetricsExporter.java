@@ -289,6 +289,20 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
         }
     }
 
+    /** Asks Traefik now for the statuses of its responses; empty if its metrics cannot be read. Blocks. */
+    public Optional<RouterHttpStatusCounts> resultsNow() throws InterruptedException {
+        if (last == null) {
+            return Optional.empty();
+        }
+        // A reading that is under way may have begun before this call.
+        for (int readings = 0; readings < 2; readings++) {
+            CountDownLatch reading = nextReading;
+            worker.wake();
+            var _ = reading.await(MIN_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        return presentResults();
+    }
+
     /** Returns true while the metrics can be read. */
     public boolean isUp() {
         return recent().isPresent();

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.drain;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
@@ -15,9 +16,26 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param message the page's text; empty for the usual one
  * @param host the host of the container's router; empty for a service that has no such router
  * @param rule that router's rule, which keeps the site closed while its container is removed
+ * @param oneRoute present if the other paths of the host stay open
  */
 @RegisterForReflection
-public record MaintenancePageSettings(String site, Optional<String> message, String host, String rule) {
+public record MaintenancePageSettings(
+        String site, Optional<String> message, String host, String rule, Optional<Boolean> oneRoute) {
+
+    /** Closes the whole host. */
+    public MaintenancePageSettings(String site, Optional<String> message, String host, String rule) {
+        this(site, message, host, rule, Optional.empty());
+    }
+
+    /** Returns a copy that leaves the other paths of the host open. */
+    public MaintenancePageSettings ofOneRoute() {
+        return new MaintenancePageSettings(site, message, host, rule, Optional.of(true));
+    }
+
+    @JsonIgnore
+    public boolean isOfOneRoute() {
+        return oneRoute.orElse(false);
+    }
 
     /** Closes the service as a part of that site. */
     public static MaintenancePageSettings of(Service service, ServiceName site, Optional<String> message) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -46,10 +47,20 @@ public record SiteHold(
         held = List.copyOf(held);
     }
 
-    /** The time in which requests wait. Later ones get the maintenance page. */
-    public record Limit(Instant start, Duration length) {
+    /**
+     * The time in which requests wait. Later ones get the maintenance page.
+     *
+     * @param paces how fast the requests of each service with a rate limit may leave
+     * @param open true once they are leaving. New ones still pass HAProxy, so that they queue behind them
+     */
+    public record Limit(Instant start, Duration length, Map<ServiceName, ReleasePace> paces, boolean open) {
+
         public Limit {
             require(length);
+        }
+
+        public Limit opened() {
+            return new Limit(start, length, paces, true);
         }
 
         /** Throws an {@link IllegalArgumentException} with a message for the operator if no hold may be that long. */
@@ -104,8 +115,13 @@ public record SiteHold(
         return until.filter(end -> !now.isBefore(end)).isPresent();
     }
 
-    /** Returns the text with which the names of its routers in Traefik begin. */
+    /** Returns true while requests wait, so that HAProxy needs the lease. */
+    public boolean isWaiting() {
+        return limit.filter(time -> !time.open()).isPresent();
+    }
+
+    /** Returns the text with which the names of its holding routers in Traefik begin. */
     public String traefikName() {
-        return ":hold:" + id;
+        return ":hold:" + id + (limit.filter(Limit::open).isPresent() ? ":open" : "");
     }
 }

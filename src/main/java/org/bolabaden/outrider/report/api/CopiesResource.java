@@ -12,6 +12,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.frontdoor.ContainerProbeResult;
+import org.bolabaden.outrider.report.stages.LocalCopies;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -46,6 +47,11 @@ public class CopiesResource {
     @Operation(summary = "Sends a probe to this node's copy of a service")
     public CopyTrial trial(@Context HttpServerRequest request, @PathParam("service") String service) {
         writeAccess.require(request);
+        if (stages.services().services().keySet().stream()
+                .filter(name -> name.value().equals(service))
+                .anyMatch(new LocalCopies(stages)::lacksRouter)) {
+            return new CopyTrial(ContainerProbeResult.Outcome.FAILS.word(), "Traefik has no router for its container");
+        }
         ContainerProbeResult result = stages.frontDoor().probeOwnCopy(service);
         return new CopyTrial(result.outcome().word(), result.text());
     }

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
+import org.bolabaden.outrider.report.stages.LocalCopies;
 import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.stages.RedeployHolds;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -47,6 +49,7 @@ public class RedeploysResource {
     private static final String ENDED = "The redeploy has ended, or a proxy does not follow";
 
     private final RedeployHolds holds;
+    private final LocalCopies copies;
     private final WriteAccess writeAccess;
 
     /**
@@ -54,26 +57,36 @@ public class RedeploysResource {
      *
      * @param held the services whose requests can be held
      * @param notHeld why each other service that was to be held cannot be
-     * @param closable whether the held services can be closed without closing another container's path
+     * @param authServers the auth servers of each host of this node, as {@code HOST:PORT}
      */
     @RegisterForReflection
-    public record RedeployLock(String id, List<String> held, Map<String, String> notHeld, boolean closable) {}
+    public record RedeployLock(
+            String id, List<String> held, Map<String, String> notHeld, Map<String, Set<String>> authServers) {}
 
     /**
      * A hold that has begun.
      *
-     * @param running the requests that have not finished in their time
+     * @param running the requests of each service that have not finished in their time
      */
     @RegisterForReflection
-    public record HoldStart(long running) {}
+    public record HoldStart(Map<String, Long> running) {}
+
+    /** The released requests that wait for their turn under a rate limit. */
+    @RegisterForReflection
+    public record HoldQueue(long queued) {}
+
+    /** What Traefik has counted for each locked service that has labels. */
+    @RegisterForReflection
+    public record Tallies(Map<String, LocalCopies.Tally> services) {}
 
     /**
      * What has happened to the requests of a hold.
      *
      * @param turnedAway how many got the maintenance page
+     * @param tallies what Traefik had counted for each held service before they went on
      */
     @RegisterForReflection
-    public record HoldResult(long waited, long longestMs, long turnedAway) {}
+    public record HoldResult(long waited, long longestMs, long turnedAway, Map<String, LocalCopies.Tally> tallies) {}
 
     private interface Step<T> {
         T take() throws RedeployHolds.RefusedException, InterruptedException;
@@ -81,6 +94,7 @@ public class RedeploysResource {
 
     RedeploysResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
         this.holds = new RedeployHolds(stages, operator);
+        this.copies = new LocalCopies(stages);
         this.writeAccess = writeAccess;
     }
 
@@ -109,7 +123,7 @@ public class RedeploysResource {
                 locked.hold().id(),
                 locked.hold().held().stream().map(ServiceName::value).toList(),
                 notHeld,
-                locked.closable());
+                copies.authServers());
     }
 
     private static List<ServiceName> names(List<String> texts) {
@@ -144,10 +158,55 @@ public class RedeploysResource {
     public HoldStart hold(
             @Context HttpServerRequest request,
             @PathParam("id") String id,
-            @QueryParam("limit") @Nullable String limit) {
+            @QueryParam("limit") @Nullable String limit,
+            @QueryParam("finish") @Nullable String finish) {
         writeAccess.require(request);
         Duration length = limit(Objects.requireNonNullElse(limit, ""));
-        return new HoldStart(take(() -> holds.hold(id, length)));
+        Duration running = finish == null ? length.dividedBy(3) : limit(finish);
+        return new HoldStart(take(() -> holds.hold(id, length, running)));
+    }
+
+    @POST
+    @Path("/{id}/healthy/{container}")
+    @Blocking
+    @Operation(summary = "Has a container count as healthy before Docker's first health check")
+    @APIResponse(responseCode = "204", description = "It counts as healthy until Docker's first verdict")
+    @APIResponse(responseCode = "409", description = "The redeploy has ended, or Traefik asks Docker directly")
+    public void healthy(
+            @Context HttpServerRequest request, @PathParam("id") String id, @PathParam("container") String container) {
+        writeAccess.require(request);
+        take(() -> {
+            holds.passedEarly(id, container);
+            return id;
+        });
+    }
+
+    @POST
+    @Path("/{id}/tallies")
+    @Blocking
+    @Operation(summary = "Reads Traefik's counters of the locked services")
+    @APIResponse(
+            responseCode = "200",
+            description = "They are read",
+            content = @Content(schema = @Schema(implementation = Tallies.class)))
+    @APIResponse(responseCode = "409", description = ENDED)
+    public Tallies tallies(@Context HttpServerRequest request, @PathParam("id") String id) {
+        writeAccess.require(request);
+        return new Tallies(take(() -> holds.tallies(id)));
+    }
+
+    @POST
+    @Path("/{id}/pace")
+    @Blocking
+    @Operation(summary = "Lets the waiting requests go on as fast as their site's rate limit passes them")
+    @APIResponse(
+            responseCode = "200",
+            description = "They are leaving",
+            content = @Content(schema = @Schema(implementation = HoldQueue.class)))
+    @APIResponse(responseCode = "409", description = ENDED)
+    public HoldQueue pace(@Context HttpServerRequest request, @PathParam("id") String id) {
+        writeAccess.require(request);
+        return new HoldQueue(take(() -> holds.pace(id)));
     }
 
     private static Duration limit(String text) {
@@ -172,7 +231,8 @@ public class RedeploysResource {
     public HoldResult release(@Context HttpServerRequest request, @PathParam("id") String id) {
         writeAccess.require(request);
         HoldTable.Counts counts = take(() -> holds.release(id));
-        return new HoldResult(counts.waited(), counts.maxWait().toMillis(), counts.turnedAway());
+        return new HoldResult(
+                counts.waited(), counts.maxWait().toMillis(), counts.turnedAway(), holds.talliesAtRelease(id));
     }
 
     @DELETE

@@ -19,6 +19,16 @@ public record ContainerProbeResult(Outcome outcome, String text) {
         SERVES
     }
 
+    private static final ContainerProbeResult NOT_PROBED = new ContainerProbeResult(
+            Outcome.UNKNOWN,
+            "no probe was sent: this node's Traefik lists no container of this service,"
+                    + " or none that Outrider is allowed to probe");
+
+    /** Returns true if the containers serve, or none may be asked. */
+    public boolean hasNoFault() {
+        return outcome == Outcome.SERVES || equals(NOT_PROBED);
+    }
+
     /** The requests for one request path's containers, and whether its page has worked and was found. */
     record ContainerProbes(List<FrontDoorProbe> containers, boolean worked, boolean found) {}
 
@@ -28,10 +38,7 @@ public record ContainerProbeResult(Outcome outcome, String text) {
                 .flatMap(probes ->
                         probes.containers().stream().map(probe -> of(probes, probe, FrontDoorClient.send(probe))))
                 .min(Comparator.comparing(ContainerProbeResult::outcome))
-                .orElse(new ContainerProbeResult(
-                        Outcome.UNKNOWN,
-                        "no probe was sent: this node's Traefik lists no container of this service,"
-                                + " or none that Outrider is allowed to probe"));
+                .orElse(NOT_PROBED);
     }
 
     private static ContainerProbeResult of(ContainerProbes probes, FrontDoorProbe probe, FrontDoorResult result) {

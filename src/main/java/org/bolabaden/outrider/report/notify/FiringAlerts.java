@@ -108,10 +108,11 @@ public final class FiringAlerts {
         firing.putIfAbsent(alert.key(), alert);
     }
 
-    /** Returns the alerts for a receiver with a delay, to which a site that is updating is down like any other. */
+    /** Returns the alerts for a receiver with a delay, to which a site that is updating without a hold is down like any other. */
     FiringAlerts withUpdates() {
         return new FiringAlerts(
                 overview.with(cause -> cause.kind() == CauseKind.UPDATING
+                                && !cause.effect().equals(RedeployAlertSuppression.REQUESTS_WAIT)
                         ? cause.as(Condition.DOWN, List.of(cause.subject()))
                         : cause),
                 muted,

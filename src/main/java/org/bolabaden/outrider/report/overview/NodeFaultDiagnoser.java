@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.overview.OverviewInput.Contact;
 import org.bolabaden.outrider.report.overview.OverviewInput.OfBackend;
@@ -338,7 +339,7 @@ final class NodeFaultDiagnoser {
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
         boolean silent = input.nodes().stream()
                 .anyMatch(node -> about.node().equals(Optional.of(node.name())) && node.contact() == Contact.SILENT);
-        boolean broken = drain.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE);
+        boolean broken = FailedRelease.of(drain.reason()).isPresent();
         return new Cause(
                 CauseKind.DRAIN,
                 target + " by " + drain.by(),
@@ -348,7 +349,7 @@ final class NodeFaultDiagnoser {
                 "",
                 broken
                         ? "On " + drain.by()
-                                + ", undo your change and repeat the redeploy. If you have fixed it another way, type 'outrider undrain "
+                                + ", undo your change and repeat the redeploy. To send it clients anyway, type 'outrider undrain "
                                 + name + "'."
                         : "'outrider undrain " + name + "' ends the drain.",
                 drain.since(),

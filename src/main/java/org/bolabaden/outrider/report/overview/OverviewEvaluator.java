@@ -51,6 +51,7 @@ final class OverviewEvaluator {
                         ofSteps.stream(),
                         input.noted().stream()
                                 .filter(cause -> cause.kind() == CauseKind.SECOND_COPY
+                                        || cause.kind() == CauseKind.RELEASE
                                         || (cause.kind() == CauseKind.GONE && !pathDiagnostics.replaces(cause))))
                 .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
         this.found = Stream.of(
@@ -64,6 +65,7 @@ final class OverviewEvaluator {
                                 .toList(),
                         services.causes(ofNodes.failed()))
                 .flatMap(List::stream)
+                .filter(FailedReleaseDiagnostics.unexplainedBy(input.noted()))
                 .map(DryRunWording.appliesTo(input.noted()) ? DryRunWording::of : UnaryOperator.<Cause>identity())
                 .sorted(WORST_FIRST)
                 .toList();

@@ -72,7 +72,7 @@ public record PathObservation(
     /**
      * Returns true if the words tell of an error that a running application gives. Many answer 404 while they start.
      */
-    static boolean tellsOfOwnError(String words) {
+    public static boolean tellsOfOwnError(String words) {
         return Stream.of(400, 500).map(PathObservation::answeredWith).anyMatch(words::contains);
     }
 

@@ -27,8 +27,8 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     /** The reason of the drains that {@code outrider redeploy} makes. */
     public static final String REDEPLOY = "redeploy";
 
-    /** How the reason of the drains begins that keep a broken release out. The next redeployment takes them over. */
-    public static final String BROKEN_RELEASE = "its release failed in a redeploy";
+    /** The effect of an update under a hold, in which no client fails. */
+    public static final String REQUESTS_WAIT = "its requests wait";
 
     private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 record SiteHealthVerdict(
         Condition condition, Optional<Cause> cause, boolean excused, Optional<PathObservation> lacking) {
     // An update explains these. It does not explain a dead proxy or a bad certificate.
-    private static final Set<CauseKind> OF_AN_UPDATE = Set.of(
+    static final Set<CauseKind> OF_AN_UPDATE = Set.of(
             CauseKind.GONE, CauseKind.SERVICE, CauseKind.NODE, CauseKind.NAME, CauseKind.VISIT, CauseKind.FAILING);
 
     /**

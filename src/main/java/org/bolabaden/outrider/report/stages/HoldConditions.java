@@ -1,18 +1,13 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
@@ -20,7 +15,6 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.OwnHopProbe;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * The conditions under which it is known to be safe to hold a site's requests. Each method returns the one that is not
@@ -108,18 +102,5 @@ record HoldConditions(Stages stages) {
         } catch (IOException silent) {
             return Optional.of(isSilent(silent));
         }
-    }
-
-    /**
-     * Returns true if no other container serves a path of these services' hosts, so that closing them harms no other
-     * site.
-     */
-    boolean haveTheirHostsAlone(List<ServiceName> services) {
-        Map<Boolean, Set<ClaimedHost>> hosts = stages.services().services().values().stream()
-                .collect(Collectors.partitioningBy(
-                        service -> services.contains(service.name()),
-                        Collectors.flatMapping(
-                                service -> service.route().map(DiscoveredRoute::host).stream(), Collectors.toSet())));
-        return Collections.disjoint(hosts.getOrDefault(true, Set.of()), hosts.getOrDefault(false, Set.of()));
     }
 }

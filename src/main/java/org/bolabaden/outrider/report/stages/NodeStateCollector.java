@@ -26,6 +26,7 @@ import org.bolabaden.outrider.plan.EventMutingRules;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
 import org.bolabaden.outrider.report.overview.DiagnosedCauses;
+import org.bolabaden.outrider.report.overview.FailedReleaseDiagnostics;
 import org.bolabaden.outrider.report.overview.LocalProxyObservations;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
@@ -62,6 +63,7 @@ final class NodeStateCollector {
     NodeState read() {
         List<Cause> failures = new ArrayList<>(ConfigurationFaultCollector.of(stages, now));
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
+        failures.addAll(FailedReleaseDiagnostics.of(stages.drains().inForce()));
         List<Cause> found = new ArrayList<>(starting());
         stages.diagnostics().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
         if (deadProxies.containsKey(OverviewInput.TRAEFIK)) {

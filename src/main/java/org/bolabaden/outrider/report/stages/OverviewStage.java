@@ -3,6 +3,7 @@ package org.bolabaden.outrider.report.stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,16 +12,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.report.overview.ContainerLogsRemedy;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.DryRunWording;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
+import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.report.overview.RedeployGraceTimers;
 import org.bolabaden.outrider.report.overview.SitesBeingRedeployed;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -129,7 +134,16 @@ public final class OverviewStage implements Stage {
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
         reports.add(all.discovery().healthyRoutes().routes());
         updates = updates.withAnnounced(SitesBeingRedeployed.of(state.plan(), reports), state.now());
-        Overview present = Overview.of(state, updates.excused(state.now()));
+        Set<String> held = all.drains().holds().inForce().stream()
+                .flatMap(hold -> hold.held().stream())
+                .map(ServiceName::value)
+                .collect(Collectors.toSet());
+        Set<String> excused = new HashSet<>(updates.excused(state.now()));
+        excused.addAll(held);
+        Overview present = Overview.of(state, excused)
+                .with(cause -> cause.kind() == CauseKind.UPDATING && held.contains(cause.subject())
+                        ? cause.worded(RedeployAlertSuppression.REQUESTS_WAIT, cause.why())
+                        : cause);
         updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
         Overview withRemedies = DryRunWording.inHeadline(loops.addedTo(present)).with(remedy(all)::addedTo);

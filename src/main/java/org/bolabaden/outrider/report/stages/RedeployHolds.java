@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.fleet.docker.DockerFilter;
+import org.bolabaden.outrider.health.drain.ReleasePace;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.health.drain.SiteHolds;
 import org.bolabaden.outrider.support.observe.Event;
@@ -36,6 +39,7 @@ public final class RedeployHolds {
     private static final Duration FOR_PEERS_CHECKS = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final Duration MAX_DRAIN = Duration.ofSeconds(30);
+    private static final Duration FOR_THE_QUEUE = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(150);
 
     private final Stages stages;
@@ -43,6 +47,7 @@ public final class RedeployHolds {
     private final SiteHolds holds;
     private final HoldConditions conditions;
     private final Map<String, HoldTable.Counts> counted = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, LocalCopies.Tally>> atRelease = new ConcurrentHashMap<>();
     // Keeps a renewal from undoing a release.
     private final Object leases = new Object();
 
@@ -59,9 +64,8 @@ public final class RedeployHolds {
      * A redeploy that has its lock.
      *
      * @param notHeld why each of the other services that were to be held cannot be
-     * @param closable whether the held services can be closed without closing another container's path
      */
-    public record Locked(SiteHold hold, Map<ServiceName, String> notHeld, boolean closable) {}
+    public record Locked(SiteHold hold, Map<ServiceName, String> notHeld) {}
 
     private interface Test {
         Optional<String> fault() throws InterruptedException;
@@ -100,7 +104,7 @@ public final class RedeployHolds {
                 holds.change(hold.id(), own -> own.withHeld(List.of(), Optional.empty()));
             });
         }
-        return new Locked(renew(hold.id()), notHeld, conditions.haveTheirHostsAlone(hold.held()));
+        return new Locked(renew(hold.id()), notHeld);
     }
 
     private static List<ServiceName> names(List<Service> services) {
@@ -158,7 +162,9 @@ public final class RedeployHolds {
             SiteHold hold = change(id, own -> own.locked().isEmpty() ? own : own.endingAt(end.plus(AFTER_HAPROXY)));
             if (hold.limit().isPresent()) {
                 send(table -> {
-                    table.keep(id, end);
+                    if (hold.isWaiting()) {
+                        table.keep(id, end);
+                    }
                     count(table, id);
                 });
             }
@@ -178,14 +184,22 @@ public final class RedeployHolds {
     }
 
     /**
-     * Has new requests wait, and gives the running ones a third of the limit to finish.
+     * Has new requests wait, and lets the running ones finish.
      *
-     * @return how many are still running
+     * @param finish the time for that
+     * @return how many are still running for each service that has some
      * @throws RefusedException if the proxies do not follow; no request waits then
      */
-    public long hold(String id, Duration limit) throws RefusedException, InterruptedException {
+    public Map<String, Long> hold(String id, Duration limit, Duration finish)
+            throws RefusedException, InterruptedException {
+        Map<ServiceName, ReleasePace> paces = new HashMap<>();
+        change(id, own -> own)
+                .held()
+                .forEach(name -> new LocalCopies(stages).pace(name).ifPresent(pace -> paces.put(name, pace)));
         SiteHold hold = change(
-                id, own -> own.limitedTo(own.returnListener().map(_ -> new SiteHold.Limit(Instant.now(), limit))));
+                id,
+                own -> own.limitedTo(
+                        own.returnListener().map(_ -> new SiteHold.Limit(Instant.now(), limit, paces, false))));
         if (hold.limit().isEmpty()) {
             throw new RefusedException("this redeploy has no site that can be held");
         }
@@ -200,7 +214,7 @@ public final class RedeployHolds {
             throw refused;
         }
         emit(Event.info("hold_started"), hold, "a redeploy holds its requests for up to " + DurationText.of(limit));
-        return awaitRunning(hold, Collections.min(List.of(limit.dividedBy(3), MAX_DRAIN)));
+        return awaitRunning(hold, Collections.min(List.of(finish, MAX_DRAIN)));
     }
 
     private boolean traefikFollows(SiteHold hold, boolean holding) throws InterruptedException {
@@ -215,37 +229,101 @@ public final class RedeployHolds {
      * A request that is still at its auth server has no connection to the container yet, so one empty reading is not
      * enough.
      */
-    private long awaitRunning(SiteHold hold, Duration timeout) throws InterruptedException {
+    private Map<String, Long> awaitRunning(SiteHold hold, Duration timeout) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
-        long before;
-        long running = -1;
-        do {
+        Map<String, Long> running = new TreeMap<>();
+        int emptyReadings = 0;
+        while (emptyReadings < 2 && !deadline.hasPassed()) {
             Thread.sleep(POLL);
-            before = running;
-            running = hold.held().stream()
-                    .flatMap(name -> stages.services().service(name).flatMap(Service::route).stream())
-                    .mapToLong(route -> stages.traefikSessions().running(stages, route))
-                    .max()
-                    .orElse(0);
-        } while ((running != 0 || before != 0) && !deadline.hasPassed());
+            for (ServiceName name : hold.held()) {
+                stages.services()
+                        .service(name)
+                        .flatMap(Service::route)
+                        .ifPresent(route -> running.put(
+                                name.value(), stages.traefikSessions().running(stages, route)));
+            }
+            running.values().removeIf(requests -> requests == 0);
+            emptyReadings = running.isEmpty() ? emptyReadings + 1 : 0;
+        }
         return running;
     }
 
     /**
-     * Lets the waiting requests go on. Traefik gets its file first, so that they meet the routers of the present plan.
+     * Has a container that Docker calls starting count as healthy, since its health check has passed.
+     *
+     * @throws RefusedException if Traefik asks Docker itself, and so waits for Docker's verdict
      */
+    public void passedEarly(String id, String container) throws RefusedException {
+        var _ = change(id, own -> own);
+        if (DockerFilter.of(stages.settings()).isEmpty()) {
+            throw new RefusedException("this Traefik asks Docker directly");
+        }
+        try {
+            stages.discovery().docker().passedEarly(container);
+        } catch (IOException silent) {
+            throw new RefusedException(String.valueOf(silent.getMessage()));
+        }
+    }
+
+    /** Returns what Traefik has counted for the services that the redeploy has locked. */
+    public Map<String, LocalCopies.Tally> tallies(String id) throws RefusedException, InterruptedException {
+        return new LocalCopies(stages).tallies(change(id, own -> own).locked());
+    }
+
+    /** Returns the tallies of the held services from just before their requests went on. Until then only probes have failed. */
+    public Map<String, LocalCopies.Tally> talliesAtRelease(String id) {
+        return atRelease.getOrDefault(id, Map.of());
+    }
+
+    /**
+     * Lets the waiting requests of a site with a rate limit go on in turn, and waits some seconds for the last of them.
+     *
+     * @return how many are still in the queue
+     */
+    public long pace(String id) throws RefusedException, InterruptedException {
+        SiteHold hold = change(id, own -> own);
+        SiteHold.Limit limit =
+                hold.limit().filter(time -> !time.paces().isEmpty()).orElse(null);
+        if (limit == null || Instant.now().getEpochSecond() >= limit.endSecond()) {
+            return 0;
+        }
+        if (hold.isWaiting()) {
+            letGo(change(id, own -> own.limitedTo(Optional.of(limit.opened()))), limit);
+        }
+        try {
+            HoldTable table = conditions.table().orElseThrow();
+            Deadline deadline = Deadline.after(FOR_THE_QUEUE);
+            while (table.queued(id) > 0 && !deadline.hasPassed()) {
+                Thread.sleep(POLL);
+            }
+            return table.queued(id);
+        } catch (IOException silent) {
+            throw new RefusedException("HAProxy does not say how many requests wait: " + silent.getMessage());
+        }
+    }
+
+    /** Traefik gets its file first, so that the requests meet the routers of the present plan. */
+    private void letGo(SiteHold hold, SiteHold.Limit limit) throws RefusedException, InterruptedException {
+        traefikFollows(hold, hold.limit().isPresent());
+        atRelease.keySet().retainAll(holds.inForce().stream().map(SiteHold::id).toList());
+        if (!atRelease.containsKey(hold.id())) {
+            atRelease.put(hold.id(), new LocalCopies(stages).tallies(hold.held()));
+        }
+        synchronized (leases) {
+            send(table -> table.release(hold.id()));
+        }
+        // Each request notices the release when its pause ends.
+        Thread.sleep(limit.pause().plus(POLL));
+    }
+
+    /** Lets the waiting requests go on, and takes the holding routers away. */
     public HoldTable.Counts release(String id) throws RefusedException, InterruptedException {
         Optional<SiteHold.Limit> limit = change(id, own -> own).limit();
         if (limit.isEmpty()) {
             return HoldTable.Counts.NONE;
         }
         SiteHold hold = change(id, own -> own.limitedTo(Optional.empty()));
-        traefikFollows(hold, false);
-        synchronized (leases) {
-            send(table -> table.release(id));
-        }
-        // Each request notices the release when its pause ends.
-        Thread.sleep(limit.get().pause().plus(POLL));
+        letGo(hold, limit.get());
         try {
             HoldTable.Counts counts = count(conditions.table().orElseThrow(), id);
             emit(

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
 /**
  * Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www, and its container's TCP ports.
@@ -68,12 +68,20 @@ record SiteDrain(Stages stages, Service site) {
     }
 
     /**
-     * Returns the drain of the site itself.
+     * Returns the drain of the site itself. A failed release closes only the route of its own container.
      *
      * @param warnings is told the other hosts by which clients still reach the container
      * @throws DrainRefusedException if the site serves, and the request has neither a message nor force
      */
     Drain close(DrainRequest request, DrainImpact.Input input, Consumer<String> warnings) throws DrainRefusedException {
+        if (FailedRelease.of(request.reason()).isPresent()) {
+            return stages.drains()
+                    .closeSite(
+                            site.name(),
+                            request,
+                            MaintenancePageSettings.of(site, site.name(), Optional.empty())
+                                    .ofOneRoute());
+        }
         Set<String> hosts = closedHosts();
         List<Service> closing = stages.services().services().values().stream()
                 .filter(service -> service.equals(site) || hosts(service).anyMatch(hosts::contains))
@@ -89,10 +97,7 @@ record SiteDrain(Stages stages, Service site) {
                 .flatMap(service -> ofSameContainer(service).stream())
                 .distinct()
                 .toList();
-        // A bad release has a site closed to show its page, and not to stop its writes.
-        if (!request.reason().orElse("").startsWith(RedeployAlertSuppression.BROKEN_RELEASE)) {
-            closePorts(neighbours, request, input);
-        }
+        closePorts(neighbours, request, input);
         Drains inForce = stages.drains().inForce();
         neighbours.stream()
                 .filter(other -> other.section() == RegistrySection.TCP

@@ -107,7 +107,7 @@ public final class TraefikDrainProgress {
                 .orElse(0L);
     }
 
-    /** Returns whether Traefik has loaded routers of the hold; empty if its API does not answer. Blocks. */
+    /** Returns whether Traefik has loaded the holding routers; empty if its API does not answer. Blocks. */
     Optional<Boolean> holds(SiteHold hold) throws InterruptedException {
         return poller.allRouters()
                 .read()
@@ -219,7 +219,7 @@ public final class TraefikDrainProgress {
         return new Drained(false, addresses);
     }
 
-    private static Stream<Router> routersOf(DiscoveredRoute route, Stages stages, TraefikConfig traefik) {
+    static Stream<Router> routersOf(DiscoveredRoute route, Stages stages, TraefikConfig traefik) {
         return stages.discovery().view().own().stream()
                 .flatMap(routes -> routes.routes().stream())
                 .filter(own -> own.host().equals(route.host())

@@ -73,6 +73,13 @@ public final class RequestCounter implements MetricsWriter.Source {
                 .collect(Collectors.toMap(service -> service.service().value(), ServiceTrafficTotals::traffic));
     }
 
+    /** Returns how many WebSockets and event streams of the service have ended. */
+    public synchronized long endedStreams(ServiceName service) {
+        var _ = update();
+        RequestCounts counts = totals.getOrDefault(service, RequestCounts.NONE);
+        return counts.requests() - counts.timed();
+    }
+
     private synchronized List<ServiceTrafficTotals> update() {
         Registry registry = inputs.registry().get();
         Map<ServiceName, HaproxyRequestCounter.OfService> haproxy =

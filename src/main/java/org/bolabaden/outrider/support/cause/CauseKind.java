@@ -70,6 +70,8 @@ public enum CauseKind implements LowerCaseEnum {
     CRASHED,
     /** A service goes down again and again. */
     CRASH_LOOP(Trait.FAILS_CLIENTS),
+    /** A release has failed in a redeploy, and its site has the maintenance page. */
+    RELEASE(Trait.MEASURED),
     /** A container is not ready yet. */
     STARTING,
     /** The owner is replacing the last container of a name. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
@@ -73,7 +74,7 @@ class HoldInHaproxyTest {
                         "frontend traefik from outrider:hop",
                         List.of(
                                 "bind 127.0.0.1:" + traefik + " accept-proxy",
-                                "http-request return hdr version %[fc_http_major] hdr visitor %[src] hdr mark %[req.fhdr(proxy-authenticate)]"
+                                "http-request return hdr at %[date(0,ms)] hdr version %[fc_http_major] hdr visitor %[src] hdr mark %[req.fhdr(proxy-authenticate)]"
                                         + " hdr chain %[req.fhdr(x-forwarded-for)] hdr to %[req.fhdr(x-outrider-to)]"))
                 .start();
         opened.add(haproxy);
@@ -96,18 +97,23 @@ class HoldInHaproxyTest {
     }
 
     private Socket send(String key, Duration limit, String server) throws IOException {
+        return send(
+                "%s/%s/%s/%d/1000/%s/127.0.0.1/%d"
+                        .formatted(key, HopBackendNames.HOLD, HOLD, in(limit).getEpochSecond(), server, traefik),
+                CLIENT);
+    }
+
+    private Socket send(String to, String client) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener);
         opened.add(socket);
         socket.setSoTimeout(60_000);
-        String to = "%s/%s/%s/%d/1000/%s/127.0.0.1/%d"
-                .formatted(key, HopBackendNames.HOLD, HOLD, in(limit).getEpochSecond(), server, traefik);
         new HttpMessage(
                         "POST / HTTP/1.1",
                         Map.of(
                                 "Host",
                                 "shop.test",
                                 "X-Forwarded-For",
-                                "10.8.0.50, " + CLIENT,
+                                "10.8.0.50, " + client,
                                 HopBackendNames.HEADER,
                                 to),
                         "an order")
@@ -170,6 +176,56 @@ class HoldInHaproxyTest {
         table.keep(HOLD, in(Duration.ofSeconds(2)));
         assertThat(answer(send(KEY, LONG)).firstLine()).contains(" 200 ");
         assertThat(answer(send(KEY, LONG.negated())).firstLine()).contains(" 200 ");
+    }
+
+    @Test
+    void aRequestWhoseClientHasLeftIsNotSentOn() throws Exception {
+        start(HaproxyVersion.V3_2);
+        table.keep(HOLD, in(LONG));
+        Socket client = send(KEY, LONG);
+        awaitWaiting(1);
+
+        client.shutdownOutput();
+
+        assertThat(answer(client).firstLine()).contains(" 403 ");
+    }
+
+    @Test
+    void aRequestThatFindsNoRouterOfItsOwnGetsThePageAndIsCounted() throws Exception {
+        start(HaproxyVersion.V3_2);
+        table.release(HOLD);
+
+        HttpMessage page = answer(
+                send("%s/%s/%s/0/0/http/127.0.0.1/%d".formatted(KEY, HopBackendNames.HOLD, HOLD, traefik), CLIENT));
+
+        assertThat(page.body()).contains("Down for maintenance");
+        assertThat(table.counts(HOLD).turnedAway()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"V3_2", "V3_4"})
+    void underARateLimitEachClientsRequestsLeaveInTurnAfterItsBurst(HaproxyVersion version) throws Exception {
+        start(version);
+        table.keep(HOLD, in(LONG));
+        // A request every two seconds, and two at once.
+        String to = "%s/%s/%s/%d/300/http/127.0.0.1/%d/2000000/2000000/shop:"
+                .formatted(KEY, HopBackendNames.HOLD, HOLD, in(LONG).getEpochSecond(), traefik);
+        List<Socket> eager = List.of(send(to, CLIENT), send(to, CLIENT), send(to, CLIENT), send(to, CLIENT));
+        Socket other = send(to, "198.51.100.9");
+        awaitWaiting(5);
+
+        table.release(HOLD);
+
+        await().until(() -> table.queued(HOLD) == 2);
+        List<Long> times = new ArrayList<>();
+        for (Socket socket : eager) {
+            times.add(Long.parseLong(answer(socket).header("at")));
+        }
+        Collections.sort(times);
+        assertThat(times.get(2) - times.getFirst()).isGreaterThan(1_500);
+        assertThat(times.get(3) - times.getFirst()).isGreaterThan(3_500);
+        assertThat(Long.parseLong(answer(other).header("at"))).isLessThan(times.get(2));
+        assertThat(table.queued(HOLD)).isZero();
     }
 
     @Test

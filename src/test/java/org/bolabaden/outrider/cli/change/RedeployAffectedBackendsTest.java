@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson.Application;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
@@ -111,7 +112,7 @@ class RedeployAffectedBackendsTest {
     @Test
     void aClosedSiteWhoseBadReleaseLeftNoContainerIsFoundByTheNameThatWasTyped() throws IOException {
         List<DrainsJson.Drain> drains = List.of(
-                closed("forum.example.org", DrainsLeftByFailedRedeploys.reason("board")),
+                closed("forum.example.org", new FailedRelease("board", "it has crashed").reason()),
                 closed("blog.example.org", "a migration"));
 
         RedeployAffectedBackends target = RedeployAffectedBackends.find(
@@ -169,7 +170,7 @@ class RedeployAffectedBackendsTest {
                                 "by",
                                 node,
                                 "reason",
-                                DrainsLeftByFailedRedeploys.reason(typed))),
+                                new FailedRelease(typed, "it has crashed").reason())),
                 DrainsJson.Drain.class);
     }
 }

@@ -30,7 +30,8 @@ class ReplacedContainersTest {
         ReplacedContainers replaced = new ReplacedContainers(
                 Optional.empty(),
                 new RedeployAffectedBackends(router, List.of(), List.of(router), List.of()),
-                List.of("shop", "docker", "compose", "up", "web"));
+                List.of("shop", "docker", "compose", "up", "web"),
+                Optional.empty());
 
         assertThat(replaced.includes(web)).isEqualTo(meant);
     }

@@ -37,7 +37,7 @@ class EverydayCommands {
     private static final String CHOSEN = System.getProperty("outrider.everyday.commands", "");
     private static final int MAX_LOST_HERE = 3;
     private static final Duration FOR_A_LATE_MESSAGE = Duration.ofSeconds(20);
-    private static final String RECEIVER = """
+    static final String RECEIVER = """
             import http.server
             class Receiver(http.server.BaseHTTPRequestHandler):
                 def do_POST(self):

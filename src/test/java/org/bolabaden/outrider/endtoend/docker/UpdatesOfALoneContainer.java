@@ -228,8 +228,8 @@ class UpdatesOfALoneContainer {
             assertThat(curl(first, "/download/short", "-o", "/dev/null").join()).endsWith("exit 0");
         }
 
-        assertThat(command.join().said()).contains("1 request did not finish in time");
-        assertThat(command.join().exit()).isZero();
+        assertThat(command.join().said()).contains("1 request did not finish in time", "1 request still ran");
+        assertThat(command.join().exit()).isOne();
         assertThat(endless.join()).doesNotEndWith("exit 0").doesNotEndWith("exit 28");
     }
 
@@ -253,7 +253,7 @@ class UpdatesOfALoneContainer {
         }
     }
 
-    private static boolean isOpen(Connection connection, byte[] frame) {
+    static boolean isOpen(Connection connection, byte[] frame) {
         try {
             return connection.exchange(frame).length > 0;
         } catch (IOException closed) {
@@ -271,7 +271,7 @@ class UpdatesOfALoneContainer {
         eventually(() -> first.run("docker ps -a --format {{.Image}}").said().contains("shop:" + release));
 
         assertEachNodeGivesThePage();
-        assertThat(command).isNotDone();
+
         Debian.Ended bad = command.join();
         assertThat(bad.exit()).isOne();
         assertThat(bad.said()).contains("  the-database-is-missing", "got the maintenance page", "repeat this command");

@@ -14,7 +14,10 @@ public final class ManualHost {
             case $1 in
                 inspect) echo truefalse ;;
                 exec)
-                    while [ "$1" != /usr/bin/outrider ]; do shift; done
+                    while [ "$1" != /usr/bin/outrider ]; do
+                        if [ "$1" = -e ]; then export "$2"; fi
+                        shift
+                    done
                     shift
                     exec %s "$@"
                     ;;

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.PatientSocket;
@@ -20,6 +22,7 @@ import org.bolabaden.outrider.endtoend.rig.Connection;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -98,19 +101,27 @@ class HeldRequestsIT {
      * wait.
      */
     private Pki.Programs.Ended redeploy(Runnable requests) {
+        return redeploy(requests, this::runShop);
+    }
+
+    private Pki.Programs.Ended redeploy(Runnable requests, Runnable successor) {
         return new Operator(fleet, alder)
                 .redeploys(
                         () -> {
                             alder.docker().remove("shop");
                             fleet.nodes().forEach(node -> awaitShop(node, 0));
                             requests.run();
-                            Reports.eventually(() -> assertThat(PatientSocket.ask(
-                                            alder.haproxy().socket().toString(), "show table outrider:hop:hold"))
-                                    .contains("gpc0=" + sent.size() + " "));
-                            runShop();
+                            awaitAllWaiting();
+                            successor.run();
                         },
                         "--hold=2m",
                         SHOP);
+    }
+
+    private void awaitAllWaiting() {
+        Reports.eventually(
+                () -> assertThat(PatientSocket.ask(alder.haproxy().socket().toString(), "show table outrider:hop:hold"))
+                        .contains("gpc0=" + sent.size() + " "));
     }
 
     private void send(Source from, FleetNode node, ClientRequest request) {
@@ -189,9 +200,96 @@ class HeldRequestsIT {
         assertThat(bad.text()).contains("clients get the maintenance page", "repeat this command");
         Reports.eventually(() ->
                 assertThat(fleet.client(Source.STRANGER).ask(alder, URL).body()).contains("Down for maintenance"));
-        assertThat(Reports.headline(alder)).doesNotContain("All is well");
+        assertThat(Reports.headline(alder)).contains("is down", "the release of shop.example.org on alder has failed");
+
         assertThat(owner.redeploys(this::runShop, SHOP).text()).contains("answers, and is back");
         fleet.client(Source.STRANGER).awaitStatus(200, alder, URL);
+    }
+
+    @Test
+    @Tag("long")
+    void aPathsRequestsWaitForItsOwnContainerAndLeaveAsItsRateLimitAllows() throws IOException {
+        install(
+                2,
+                "traefik.http.routers.shop.rule=Host(`shop.example.org`) && !Path(`/pages`)",
+                "traefik.http.routers.shop.middlewares=fair",
+                "traefik.http.middlewares.fair.ratelimit.average=4",
+                "traefik.http.middlewares.fair.ratelimit.burst=4");
+        alder.docker().run("pages", "traefik.http.routers.pages.rule=Host(`shop.example.org`)");
+        fleet.start();
+        fleet.nodes()
+                .forEach(node ->
+                        Reports.eventually(() -> assertThat(node.outrider().json("/api/v1/services"))
+                                .filteredOn(service -> service.path("healthy").asInt() == 1)
+                                .hasSize(2)));
+        Reports.awaitHop(fleet.node(2), alder, "proxy");
+
+        Pki.Programs.Ended ended = new Operator(fleet, alder)
+                .redeploys(
+                        () -> {
+                            alder.docker().remove("shop");
+                            Reports.eventually(() -> assertThat(alder.outrider()
+                                            .get("/api/v1/services/" + SHOP + "_shop")
+                                            .body())
+                                    .doesNotContain("\"image\""));
+                            IntStream.range(0, 8).forEach(_ -> postAtEachNode());
+                            awaitAllWaiting();
+                            runShop();
+                        },
+                        SHOP + "/alder");
+
+        assertThat(answers()).extracting(ClientResponse::status).containsOnly(200);
+        assertThat(posts).hasSize(16);
+        assertThat(ended.exit()).as(ended.text()).isZero();
+    }
+
+    @Test
+    @Tag("long")
+    void requestsDoNotWaitForDockersFirstHealthCheck() throws IOException {
+        install(2);
+        start();
+
+        Pki.Programs.Ended ended = redeploy(this::postAtEachNode, () -> {
+            runShop();
+            alder.docker().health("shop", "starting");
+        });
+
+        assertEachPostArrivedOnce(ended);
+    }
+
+    @Test
+    @Tag("long")
+    void aCrashIsAnOutageWithOneAlertAndTheNextContainerOpensTheSite() throws IOException {
+        install(2);
+        FleetPhone phone = new FleetPhone(alder);
+        fleet.nodes()
+                .forEach(node -> node.installed().watcher().add("notify: [" + phone.receiver("error", "") + "]\n"));
+        start();
+        Instant begun = Instant.now();
+
+        Pki.Programs.Ended bad = new Operator(fleet, alder)
+                .redeploys(
+                        () -> {
+                            alder.docker()
+                                    .run(alder.docker()
+                                            .container("shop", labels.toArray(String[]::new))
+                                            .withNewId());
+                            alder.docker().exit("shop", 3);
+                        },
+                        SHOP);
+
+        assertThat(bad.text()).contains("does not answer after 0 s: Docker says that shop exited with code 3");
+        assertThat(bad.exit()).isOne();
+        Reports.eventually(() -> assertThat(phone.since(begun, "error")).anyMatch(message -> message.reports(SHOP)));
+        fleet.nodes()
+                .forEach(node -> Reports.eventually(
+                        () -> assertThat(Reports.headline(node)).contains("the release of")));
+        runShop();
+        fleet.nodes().forEach(node -> fleet.client(Source.STRANGER).awaitStatus(200, node, URL));
+        Reports.eventually(() -> assertThat(phone.since(begun, "error")).anyMatch(message -> message.clears(SHOP)));
+        assertThat(phone.since(begun, "error"))
+                .filteredOn(message -> message.reports(SHOP))
+                .hasSize(1);
     }
 
     @Test

@@ -115,8 +115,8 @@ class LongProcedures {
             String said = on(alder)
                     .redeploys(() -> crash("shop"), "--timeout=8s", "shop")
                     .text();
-            run(alder, "shop");
             on(alder).types("undrain", Operator.printed(said, "outrider undrain (\\S+)"));
+            run(alder, "shop");
             awaitCopies("shop", alder, birch);
             assertThat(clients.failures()).isEmpty();
         }

@@ -74,6 +74,12 @@ public record HoldTable(RuntimeSocket socket) {
         return new Counts(field(entry, "gpc0"), Duration.ofMillis(field(maxWait, "gpt0")), field(entry, "gpc1"));
     }
 
+    /** Returns how many released requests still wait for their turn under a rate limit. */
+    public long queued(String hold) throws IOException {
+        String entry = socket.request("show " + TABLE + " key " + hold + ":longest");
+        return field(entry, "gpc0") - field(entry, "gpc1");
+    }
+
     private static long field(String entry, String name) {
         Matcher value = Pattern.compile(" " + name + "=([0-9]{1,10})").matcher(entry);
         return value.find() ? Long.parseLong(value.group(1)) : 0;

@@ -25,6 +25,11 @@ public record MaintenancePagesModel(
     /** The model in which all sites are open. */
     public static final MaintenancePagesModel NONE = new MaintenancePagesModel("", List.of(), List.of(), List.of());
 
+    private static final int PRIORITY = RouterCoexistenceRules.ABOVE_LABELS + 100;
+
+    /** The priority of the routers whose requests wait. A site that is closed stays so. */
+    static final int HOLD_PRIORITY = PRIORITY - 1;
+
     /** The value of {@code Retry-After}, in seconds. */
     public int retryAfter() {
         return 120;
@@ -32,12 +37,12 @@ public record MaintenancePagesModel(
 
     /** The priority of the routers, which is above that of every label and service. */
     public int priority() {
-        return RouterCoexistenceRules.ABOVE_LABELS + 100;
+        return PRIORITY;
     }
 
-    /** The priority of the holding routers. A site that is closed stays so. */
+    /** The priority of the routers whose requests wait. */
     public int holdPriority() {
-        return priority() - 1;
+        return HOLD_PRIORITY;
     }
 
     /** One element for each pause of a waiting request. */
@@ -120,9 +125,9 @@ public record MaintenancePagesModel(
     /**
      * A router of Traefik that hands the requests of a held service to HAProxy.
      *
-     * @param to the value of X-Outrider-To: {@code KEY/BACKEND/HOLD/LAST-SECOND/PAUSE-MS/SERVER/ADDRESS/PORT}
+     * @param to the value of X-Outrider-To
      */
-    public record HoldingRouter(ClosingRouter router, String to) {
+    public record HoldingRouter(ClosingRouter router, int priority, String to) {
         /** Leaves out the key. */
         @Override
         public String toString() {

@@ -9,7 +9,6 @@ import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
@@ -45,9 +44,15 @@ record MaintenancePagesModelFactory(
             "Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)";
 
     private static final String PROBE = "HeaderRegexp(`User-Agent`, `^outrider/`)";
+    private static final String RETURNED = HopCountRouterRules.header(HopHeaders.SECRET, HopHeaders.RELEASED);
 
     /** The requests of a site at one entry point. */
-    private record EntryPointRule(String rule, String entryPoint, boolean tls, String options) {}
+    private record EntryPointRule(String rule, String entryPoint, boolean tls, String options) {
+
+        MaintenancePagesModel.ClosingRouter router(String name, ServiceName service) {
+            return new MaintenancePagesModel.ClosingRouter(name, service.value(), rule, entryPoint, tls, options);
+        }
+    }
 
     MaintenancePagesModel model() {
         List<MaintenancePagesModel.HoldingRouter> held =
@@ -59,13 +64,12 @@ record MaintenancePagesModelFactory(
         List<MaintenancePagesModel.ClosingRouter> routers = new ArrayList<>();
         plan.closed().forEach((service, closure) -> {
             pages.add(MaintenancePagesModel.Page.of(service, closure.message()));
+            List<EntryPointRule> known = entryPoints(service, closure).toList();
             List<EntryPointRule> entryPoints =
-                    withOtherEntryPoints(entryPoints(service, closure).toList(), new ClaimedHost(closure.host()));
+                    closure.isOfOneRoute() ? known : withOtherEntryPoints(known, new ClaimedHost(closure.host()));
             for (int index = 0; index < entryPoints.size(); index++) {
-                EntryPointRule at = entryPoints.get(index);
                 String name = MaintenancePageSettings.router(service) + (index == 0 ? "" : ":" + index);
-                routers.add(new MaintenancePagesModel.ClosingRouter(
-                        name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()));
+                routers.add(entryPoints.get(index).router(name, service));
             }
         });
         return new MaintenancePagesModel(pages.isEmpty() ? "" : bind(), pages, routers, held);
@@ -77,18 +81,35 @@ record MaintenancePagesModelFactory(
                 .map(ServicePlan::service)
                 .flatMap(service -> service.route().stream()
                         .flatMap(route -> route.routers().stream()
-                                .flatMap(router -> holding(hold, service.name(), route, router).stream())));
+                                .flatMap(router -> holding(hold, service.name(), route, router))));
     }
 
-    private Optional<MaintenancePagesModel.HoldingRouter> holding(
+    /**
+     * The second router ranks just below the container's own. While that is missing, it takes the requests that HAProxy
+     * returns, which would otherwise fall to another application of the host.
+     */
+    private Stream<MaintenancePagesModel.HoldingRouter> holding(
             SiteHold hold, ServiceName service, DiscoveredRoute route, HopRouterSettings router) {
-        String name = hold.traefikName() + ":" + router.scheme().word() + ":" + service;
-        return destination(hold, router.scheme(), route.http2())
-                .flatMap(to -> entryPoint(route, router, heldRule(route, router))
-                        .map(at -> new MaintenancePagesModel.HoldingRouter(
-                                new MaintenancePagesModel.ClosingRouter(
-                                        name, service.value(), at.rule(), at.entryPoint(), at.tls(), at.options()),
-                                to)));
+        String suffix = ":" + router.scheme().word() + ":" + service;
+        HoldDestination to = new HoldDestination(hold, service, router.scheme(), route.http2());
+        return Stream.concat(
+                to.waiting().stream()
+                        .flatMap(header -> entryPoint(route, router, heldRule(route, router)).stream()
+                                .map(at -> new MaintenancePagesModel.HoldingRouter(
+                                        at.router(hold.traefikName() + suffix, service),
+                                        MaintenancePagesModel.HOLD_PRIORITY,
+                                        header))),
+                to.page().stream()
+                        .flatMap(header -> entryPoint(route, router, returnedRule(route, router)).stream()
+                                .map(at -> new MaintenancePagesModel.HoldingRouter(
+                                        at.router(":returned:" + hold.id() + suffix, service),
+                                        router.priority(),
+                                        header))));
+    }
+
+    private static String returnedRule(DiscoveredRoute route, HopRouterSettings router) {
+        return "(" + route.rule() + ") && " + RETURNED
+                + router.except().stream().map(other -> " && !(" + other + ")").collect(Collectors.joining());
     }
 
     /** Other containers' paths do not wait, and neither do the checks that tell when the new container serves. */
@@ -99,24 +120,8 @@ record MaintenancePagesModelFactory(
                                 openAbove(route.host().text(), route.rule(), router.scheme(), router.priority()),
                                 router.except().stream()
                                         .filter(_ -> route.host().isPattern()),
-                                Stream.of(HopCountRouterRules.header(HopHeaders.SECRET, HopHeaders.RELEASED), PROBE))
+                                Stream.of(RETURNED, PROBE))
                         .flatMap(others -> others));
-    }
-
-    private static Optional<String> destination(SiteHold hold, EntryPointScheme scheme, boolean http2) {
-        return hold.limit()
-                .flatMap(limit -> hold.returnListener()
-                        .flatMap(listener -> listener.own(scheme)
-                                .map(own -> String.join(
-                                        "/",
-                                        listener.key(),
-                                        HopBackendNames.HOLD,
-                                        hold.id(),
-                                        String.valueOf(limit.endSecond()),
-                                        String.valueOf(limit.pause().toMillis()),
-                                        scheme.word() + (http2 ? ":h2" : ""),
-                                        own.address().host(),
-                                        String.valueOf(own.address().port())))));
     }
 
     /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
@@ -171,14 +176,15 @@ record MaintenancePagesModelFactory(
         }
         return planned.service()
                 .route()
-                .map(route -> route.routers().stream().flatMap(router -> ofLabels(route, router).stream()))
+                .map(route -> route.routers().stream().flatMap(router -> ofLabels(route, router, closure).stream()))
                 .orElseGet(() -> http.stream()
                         .filter(model -> model.name().equals(name.value()))
                         .flatMap(model -> ofWritten(planned.service(), model.routers())));
     }
 
-    private Optional<EntryPointRule> ofLabels(DiscoveredRoute route, HopRouterSettings router) {
-        String rule = !route.host().isPattern()
+    private Optional<EntryPointRule> ofLabels(
+            DiscoveredRoute route, HopRouterSettings router, MaintenancePageSettings closure) {
+        String rule = !route.host().isPattern() && !closure.isOfOneRoute()
                 ? whole(route.host())
                 : narrowed(
                         route.rule(),
@@ -208,7 +214,7 @@ record MaintenancePagesModelFactory(
 
     private Optional<EntryPointRule> ofRemoved(MaintenancePageSettings closure, EntryPointScheme scheme) {
         ClaimedHost host = new ClaimedHost(closure.host());
-        String rule = !host.isPattern()
+        String rule = !host.isPattern() && !closure.isOfOneRoute()
                 ? whole(host)
                 : narrowed(
                         closure.rule(),
@@ -252,7 +258,7 @@ record MaintenancePagesModelFactory(
         return all.build();
     }
 
-    /** Returns the rules of the other applications that rank above a closed pattern. */
+    /** Returns the rules of the other applications that rank above a closed pattern or route. */
     private Stream<String> openAbove(String host, String rule, EntryPointScheme scheme, int priority) {
         return open().flatMap(service -> service.route().stream())
                 .filter(other -> new ClaimedHost(host).covers(other.host().text())

@@ -59,7 +59,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
                 Instant since = emptied.getOrDefault(route.provider(), now);
                 empty.put(route.provider(), since);
                 next.add(StoppedContainerClaimRetention.isOver(since, now) ? route.gone(since) : route);
-            } else if (once.contains(route.key())) {
+            } else if (once.contains(route.key()) && !isHeld(route, found, retention)) {
                 next.add(route.gone(now));
             } else {
                 first.add(route.key());
@@ -70,6 +70,10 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
                 route.gone().filter(gone -> !retention.keeps(route.key(), gone)).isPresent());
         next.sort(Comparator.comparing(NodeRoute::key));
         return new Read(next, new MissingRouteGracePeriod(first, empty));
+    }
+
+    private static boolean isHeld(NodeRoute route, List<NodeRoute> found, StoppedContainerClaimRetention retention) {
+        return retention.held().contains(route.rule()) && found.stream().noneMatch(route::isUnderSameRule);
     }
 
     /**

@@ -58,6 +58,22 @@ class MissingRouteGracePeriodTest {
     }
 
     @Test
+    void aHeldRouteIsGoneOnlyAfterItsHold() {
+        for (int second = 1; second <= 5; second++) {
+            last = last.grace()
+                    .after(
+                            last.routes(),
+                            List.of(WIKI),
+                            DOCKER,
+                            new StoppedContainerClaimRetention(Set.of(), Set.of(SHOP.rule()), at(second)));
+        }
+        assertThat(served()).contains(SHOP.host().text());
+
+        poll(6, DOCKER, WIKI);
+        assertThat(served()).containsExactly(WIKI.host().text());
+    }
+
+    @Test
     void aRouteIsGoneWhenTwoPollsInARowLackIt() {
         poll(1, DOCKER, WIKI);
         assertThat(served()).containsExactly(SHOP.host().text(), WIKI.host().text());
