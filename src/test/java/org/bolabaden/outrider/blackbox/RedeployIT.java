@@ -144,7 +144,7 @@ class RedeployIT {
             done.toFile().mkdir();
         }
 
-        assertThat(command.join().err()).contains("$ sh -c touch", "requests for site failed on this node");
+        assertThat(command.join().err()).contains("$ sh -c 'touch", "requests for site failed on this node");
         assertThat(command.join().exit()).isEqualTo(1);
     }
 

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.support.process.ShellWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -112,7 +113,7 @@ public final class RedeployCommand extends BaseCommand {
                     ? new WrapperHostCommands(terminal)
                     : new DirectHostCommands(terminal, command);
             Redeployment.Options options = new Redeployment.Options(
-                    String.join(" ", command), anyway || !down.isEmpty(), rollback, throughTraefik, deadline, times);
+                    ShellWords.line(command), anyway || !down.isEmpty(), rollback, throughTraefik, deadline, times);
             return new Redeployment(terminal, sidecar, host, lease, scope.containers(), scope.closed(), options)
                     .run(scope.toDrain(), exposure.dependents());
         }

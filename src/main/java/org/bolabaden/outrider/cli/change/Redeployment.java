@@ -139,19 +139,11 @@ final class Redeployment {
                 options.rollback() && requests.areHeld()
                         ? options.deadline().within(firstHalf.remaining())
                         : options.deadline());
-        boolean good = false;
-        if (failure.isEmpty()) {
-            requestsCheck.containersAnswer();
-            letIn();
-            Set<String> ended = new ContainerChanges(before, containers.now(before)).ended();
-            good = !requestsCheck.haveFailed(
-                            requests, drains.services(), closed::includes, ended, options.throughTraefik())
-                    && !requests.hasLostAny();
-            failure = readiness.crash(before);
-        }
+        boolean good = failure.isEmpty() && letIn(requestsCheck, before);
+        failure = failure.or(() -> readiness.crash(before));
         if (failure.isPresent()) {
             judged = false;
-            recover(readiness, before, failure.get());
+            recover(readiness, requestsCheck, before, failure.get());
         }
         return exit != 0 || (good && failure.isEmpty()) ? exit : BaseCommand.UNHEALTHY;
     }
@@ -169,20 +161,30 @@ final class Redeployment {
     private Optional<ReadinessWait.Failure> await(
             ReadinessWait readiness, List<ContainerRun> before, ReadinessDeadline deadline) throws Exception {
         return ProgressSpinner.during(
-                terminal,
-                "waiting until " + name + " answers",
-                () -> readiness.failure(before, deadline, options.rollback()));
+                terminal, "waiting for " + name, () -> readiness.failure(before, deadline, options.rollback()));
     }
 
-    private void letIn() throws Exception {
+    /** Gives the containers their clients, and returns true if none has failed. */
+    private boolean letIn(RedeployFailedRequestsCheck requestsCheck, List<ContainerRun> before) throws Exception {
+        requestsCheck.containersAnswer();
         drains.undrain();
         drains.reopen();
-        terminal.say(terminal.good(name + " answers" + (drains.wasOut() ? ", and is back" : "")));
+        terminal.say(terminal.good(name
+                + (name.contains(", ")
+                        ? " answer" + (drains.wasOut() ? ", and are back" : "")
+                        : " answers" + (drains.wasOut() ? ", and is back" : ""))));
         judged = true;
         requests.releaseInTurn();
+        Set<String> ended = new ContainerChanges(before, containers.now(before)).ended();
+        return !requestsCheck.haveFailed(requests, drains.services(), closed::includes, ended, options.throughTraefik())
+                && !requests.hasLostAny();
     }
 
-    private void recover(ReadinessWait readiness, List<ContainerRun> before, ReadinessWait.Failure first)
+    private void recover(
+            ReadinessWait readiness,
+            RedeployFailedRequestsCheck requestsCheck,
+            List<ContainerRun> before,
+            ReadinessWait.Failure first)
             throws Exception {
         ContainerChanges changes = new ContainerChanges(before, containers.now(before));
         // The earlier images are no way back if they have failed too.
@@ -197,7 +199,7 @@ final class Redeployment {
             if (rollBack(restored)) {
                 failure = await(readiness, before, ReadinessDeadline.USUAL);
                 if (failure.isEmpty()) {
-                    letIn();
+                    var _ = letIn(requestsCheck, before);
                     restored.forEach((bad, good) -> terminal.say(
                             "the Compose file still names " + bad.container().image()
                                     + ", so the next 'up' starts it again; correct the file, or the image"));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.support.process.ShellWords;
 
 /**
  * The options and environment with which git runs. They exclude the machine's and the user's git configuration, hooks,
@@ -85,16 +86,11 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
         Path hosts = git.knownHostsFile().orElse(home.resolve("known_hosts"));
         String strict = git.knownHostsFile().isPresent() ? "yes" : "accept-new";
         String command = "ssh -F /dev/null -o BatchMode=yes -o ConnectTimeout=10 -o StrictHostKeyChecking=" + strict
-                + " -o " + quoted("UserKnownHostsFile=\"" + hosts.toAbsolutePath() + "\"")
+                + " -o " + ShellWords.quoted("UserKnownHostsFile=\"" + hosts.toAbsolutePath() + "\"")
                 + " -o GlobalKnownHostsFile=/dev/null";
         return git.keyFile()
                 .map(key -> command + " -o IdentitiesOnly=yes -i "
-                        + quoted(key.toAbsolutePath().toString()))
+                        + ShellWords.quoted(key.toAbsolutePath().toString()))
                 .orElse(command);
-    }
-
-    // Quotes a word for the shell, through which git runs the ssh command.
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+import org.bolabaden.outrider.support.process.ShellWords;
 
 /**
  * A request that this node sends through its own proxy as a client would, or straight to a container.
@@ -105,11 +106,8 @@ record FrontDoorProbe(
 
     /** Returns the shell command that repeats this HTTP request and prints the response. */
     String curl() {
-        return "curl -gik --noproxy '*' --connect-to " + quoted("::" + address) + " " + quoted(url());
-    }
-
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+        return "curl -gik --noproxy '*' --connect-to " + ShellWords.quoted("::" + address) + " "
+                + ShellWords.quoted(url());
     }
 
     /** Leaves the query out, since that of a check may hold a key. */

@@ -71,7 +71,11 @@ final class Onlookers implements AutoCloseable {
     Connection openWebSocket(DockerHost node, String url) throws IOException {
         ClientRequest upgrade = OpenSessions.upgrade(url).with("Sec-WebSocket-Version", "13");
         Connection connection = client.connect(node.address(), upgrade);
-        assertThat(connection.exchange(upgrade).status()).isEqualTo(101);
+        assertThat(connection
+                        .waitingUpTo(VisitedFleet.TIMEOUT)
+                        .exchange(upgrade)
+                        .status())
+                .isEqualTo(101);
         return connection;
     }
 

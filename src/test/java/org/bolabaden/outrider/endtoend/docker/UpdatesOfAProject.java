@@ -115,15 +115,13 @@ class UpdatesOfAProject {
         reader.follow(first, ManualSection.MAKE_THE_FLEET);
         writeGoodRelease();
         first.sh("cd /usr/local/store; " + UP);
-        for (DockerHost node : nodes) {
-            node.sh("setsid /usr/bin/python3 - >>%s 2>/dev/null <<'END' &\n%sEND"
-                    .formatted(inbox(), EverydayCommands.RECEIVER));
-        }
+        first.sh("setsid /usr/bin/python3 - >>%s 2>/dev/null <<'END' &\n%sEND"
+                .formatted(inbox(), EverydayCommands.RECEIVER.replace("127.0.0.1", first.address())));
         awaitWell();
         nodes.forEach(node -> node.sh("""
-                echo 'notify: [{webhook: {url: "http://127.0.0.1:9999/"}}]' >>/etc/bolabaden/watcher.yaml
+                echo 'notify: [{webhook: {url: "http://%s:9999/"}}]' >>/etc/bolabaden/watcher.yaml
                 outrider notify --test 2>&1
-                """));
+                """.formatted(first.address())));
     }
 
     @AfterAll
@@ -305,10 +303,10 @@ class UpdatesOfAProject {
     void ctrlCSaysWhatIsLeftAndWhatToTypeBeforeThePromptIsBack() {
         String slow = "sh -c 'touch /run/begun; sleep 60'";
 
-        Debian.Ended ended = type("set -m; outrider redeploy -- " + slow
+        Debian.Ended ended = type("set -m; env --default-signal=INT outrider redeploy -- " + slow
                 + " & until [ -e /run/begun ]; do sleep 0.1; done; kill -INT -$!; wait $!");
 
-        assertThat(ended.said()).contains("interrupted before the health of", "to finish the update, run: sh -c");
+        assertThat(ended.said()).contains("interrupted before the health of", "to finish the update, run: " + slow);
         assertThat(ended.exit()).isEqualTo(130);
         awaitWell();
     }

@@ -46,7 +46,7 @@ record HoldDestination(SiteHold hold, ServiceName service, EntryPointScheme sche
     }
 
     private String paced(ReleasePace pace) {
-        long gap = pace.gap().toNanos() / 1_000;
+        long gap = Math.max(1, pace.gap().toNanos() / 1_000);
         long burst = gap * (Math.min(pace.burst(), SiteHold.MAX_WAITING) - 1);
         return "/" + gap + "/" + burst + "/" + hold.id() + service + (pace.shared() ? "" : ":");
     }
