@@ -15,44 +15,44 @@ SIZES = (500, 5000)
 SERVERS_PER_SERVICE = 5
 MAX_GROWTH = 2.0
 MAX_SHARE_OF_EARLIER = 0.5
-# The commands meet different moments of the checks, and the planner's rest after the last drain is over.
-PAUSE = 0.3
+# The commands meet different moments of the checks, and most of the work for the last drain is done.
+PAUSE = 0.5
 HOW = (
     f"Each service has {SERVERS_PER_SERVICE} servers in a running HAProxy, which Outrider checks every 2 s. They are *listed* in services.yaml, "
     "or *followed* in a hand-written haproxy.cfg. Times are medians in milliseconds, and include the command's own start. `explain` names "
     "one service, and `drain` one of its servers. One sidecar runs at a time."
 )
 
-type Times = dict[str, float]
-
 
 def measure(builds: list[outrider.Build], trials: int, say: Callable[[str], None]) -> str:
-    times: dict[tuple[str, str, int], Times] = {}
-    for kind in ("listed", "followed"):
-        for size in SIZES:
-            for build in builds:
-                say(f"commands, {size} {kind} servers, {build.name} build")
-                with _node(build, kind, size) as node:
-                    times[kind, build.name, size] = node.measure(trials)
+    *earlier, this = builds
     small, large = SIZES
     rows = []
     for kind in ("listed", "followed"):
-        for command in ("explain", "drain", "status"):
-            for build in builds:
-                few, many = (times[kind, build.name, size][command] for size in SIZES)
-                earlier = times.get((kind, "earlier", large), {}).get(command)
-                goal = _goal(command, few, many, earlier) if build.name == "this" else ""
-                rows.append([build.label(f"`{command}`, {kind}"), f"{1000 * few:.0f}", f"{1000 * many:.0f}", f"{many / few:.1f}", goal])
-    return figures.table(["command", f"{small:,} servers", f"{large:,} servers", "ratio", "goal"], rows)
+        say(f"commands, {kind} servers")
+        few, many = (_times(this, kind, size, trials) for size in SIZES)
+        goals = {name: _goal("a ratio of", many[name] / few[name], MAX_GROWTH) for name in ("explain", "drain")}
+        for build in earlier:
+            with _node(build, kind, large) as node:
+                # An earlier release may give up after two seconds, which only flatters it.
+                before = figures.median([node.seconds("status", check=False) for _ in range(trials)])
+            goals["status"] = _goal(f"the earlier build takes {1000 * before:.0f}, a share of", many["status"] / before, MAX_SHARE_OF_EARLIER)
+        rows += [[f"`{name}`, {kind}", f"{1000 * few[name]:.0f}", f"{1000 * many[name]:.0f}", goals.get(name, "")] for name in many]
+    return figures.table(["command", f"{small:,} servers", f"{large:,} servers", "goal"], rows)
 
 
-def _goal(command: str, few: float, many: float, earlier: float | None) -> str:
-    if command != "status":
-        return f"a ratio of at most {MAX_GROWTH:g}: {'met' if many <= MAX_GROWTH * few else 'missed'}"
-    if earlier is None:
-        return ""
-    met = many <= MAX_SHARE_OF_EARLIER * earlier
-    return f"{many / earlier:.2f} of the earlier build's time, at most {MAX_SHARE_OF_EARLIER:g}: {'met' if met else 'missed'}"
+def _times(build: outrider.Build, kind: str, size: int, trials: int) -> dict[str, float]:
+    with _node(build, kind, size) as node:
+        chosen = node.groups[:: len(node.groups) // trials][:trials]
+        return {
+            "explain": figures.median([node.seconds("explain", group.name) for group in chosen]),
+            "status": figures.median([node.seconds("status") for _ in chosen]),
+            "drain": figures.median([node.seconds("drain", f"{group.name}/{group.servers[0]}") for group in chosen]),
+        }
+
+
+def _goal(what: str, ratio: float, limit: float) -> str:
+    return f"{what} {ratio:.2f}, at most {limit:g}: {'met' if ratio <= limit else 'missed'}"
 
 
 class Node:
@@ -64,11 +64,11 @@ class Node:
     def words(self, *words: str) -> list[str]:
         return [*self.build.command, *words, "--config", self.directory]
 
-    def seconds(self, *words: str) -> float:
+    def seconds(self, *words: str, check: bool = True) -> float:
         time.sleep(PAUSE)
         began = time.monotonic()
         done = subprocess.run(self.words(*words), env=os.environ | outrider.environment(self.build.artefact), capture_output=True, text=True)
-        if done.returncode != 0:
+        if check and done.returncode != 0:
             raise Missed(f"outrider {' '.join(words)} ended with {done.returncode}: {done.stdout}{done.stderr}")
         return time.monotonic() - began
 
@@ -79,14 +79,6 @@ class Node:
             return False
         servers = SERVERS_PER_SERVICE * len(self.groups)
         return bool(status["status"] == "ok" and status["haproxy"]["up"] and status["backends"]["healthy"] == servers)
-
-    def measure(self, trials: int) -> Times:
-        chosen = self.groups[:: len(self.groups) // trials][:trials]
-        return {
-            "explain": figures.median([self.seconds("explain", group.name) for group in chosen]),
-            "status": figures.median([self.seconds("status") for _ in chosen]),
-            "drain": figures.median([self.seconds("drain", f"{group.name}/{group.servers[0]}") for group in chosen]),
-        }
 
 
 @contextlib.contextmanager

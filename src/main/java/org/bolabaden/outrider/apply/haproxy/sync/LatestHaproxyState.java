@@ -24,7 +24,7 @@ public final class LatestHaproxyState {
     private final AtomicReference<@Nullable HaproxyStats> replaced = new AtomicReference<>();
 
     private volatile Map<String, BackendId> bound = Map.of();
-    private volatile @Nullable Rotation rotation;
+    private volatile @Nullable RememberedRotation rotation;
     /** The mapping of backends to servers when HAProxy stopped answering; null if it never did. */
     private volatile @Nullable ServiceToHaproxyMapping lost;
     // False until the first plan has mapped HAProxy's servers to the registry's backends.
@@ -32,9 +32,6 @@ public final class LatestHaproxyState {
     // Only the reconcile loop's thread uses the next two fields.
     private ServiceToHaproxyMapping mapping = ServiceToHaproxyMapping.NONE;
     private boolean everRead;
-
-    /** What {@link #proxies} has made of a reading. */
-    private record Rotation(HaproxyStats reading, ServersInRotation servers) {}
 
     /**
      * Returns the registry's backend for each mapped server, by {@code backend/server}; empty while HAProxy is silent.
@@ -67,17 +64,16 @@ public final class LatestHaproxyState {
      *
      * @param alone whether HAProxy is the only proxy for which files are rendered
      */
-    @SuppressWarnings("ReferenceEquality") // Comparing two readings would cost more than it saves.
     public BackendsReceivingTraffic proxies(boolean alone) {
         HaproxyStats now = read.get().orElse(null);
         ServiceToHaproxyMapping before = lost;
         if (now != null && compared) {
-            Rotation known = rotation;
-            if (known == null || known.reading() != now || known.servers().alone() != alone) {
-                known = new Rotation(now, new ServersInRotation(Optional.of(now.state()), now.mapping(), alone));
+            RememberedRotation known = rotation;
+            if (known == null || !known.isOf(now, alone)) {
+                known = new RememberedRotation(now, alone);
                 rotation = known;
             }
-            return known.servers();
+            return known;
         }
         return now == null && before != null
                 ? new ServersInRotation(Optional.empty(), before, alone)
