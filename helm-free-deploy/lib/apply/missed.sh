@@ -21,16 +21,16 @@ keep_to_editions() { # DIRECTORY OF THE OTHER NODE
     done
 }
 
-# Reads the archive of `export_settings`, and prints that of `pack_change`. It prints nothing if the other node has missed no edition, or
-# has a conflicting edit, which its own run then reports.
+without_editions_of() { FILE=$1 awk -F '\t' '$3 != ENVIRON["FILE"]'; } # FILE, with an index on standard input
+
+# Reads an archive of `describe_node`, and prints that of `pack_change`. It prints nothing if the other node has a conflicting edit,
+# which its own run then reports.
 offer_settings() {
-    local node=$WORK/nodes/asking
+    local node=$WORK/nodes/asking file
     mkdir -p "$node"
     tar -C "$node" --numeric-owner -xp
-    if ! editions | grep -vxFf "$node/editions" >/dev/null; then return; fi
     read_own_settings
-    OVERWRITTEN_FILES=$(printf '%s\n' "${!OVERWRITTEN[@]}") filter_file "$WORK/here/editions" \
-        awk -F '\t' 'BEGIN { split(ENVIRON["OVERWRITTEN_FILES"], all, "\n"); for (i in all) skip[all[i]] } !($3 in skip)'
+    for file in "${!OVERWRITTEN[@]}"; do filter_file "$WORK/here/editions" without_editions_of "$file"; done
     OVERWRITTEN=()
     copy_versions "$node"
     keep_to_editions "$node"
@@ -47,8 +47,11 @@ offer_settings() {
 take_offer() { # NAME
     local file files options=()
     for file in "${!OVERWRITTEN[@]}"; do options+=(--overwrite "$file"); done
-    tar -C "$WORK/here" --numeric-owner -c facts editions present made |
-        on "${REACHED[$1]}" "$BUNDLE/apply.sh" --offer "${options[@]}" >"$WORK/offer"
+    on "${REACHED[$1]}" "$BUNDLE/apply.sh" --export </dev/null | tar -xO ./editions >"$WORK/offered"
+    if ! grep -qvxFf "$WORK/here/editions" "$WORK/offered"; then return; fi
+    rm -rf "$WORK/asking"
+    cut -f 3 "$WORK/offered" | describe_node "$WORK/asking"
+    tar -C "$WORK/asking" --numeric-owner -c . | on "${REACHED[$1]}" "$BUNDLE/apply.sh" --offer "${options[@]}" >"$WORK/offer"
     if [ ! -s "$WORK/offer" ]; then return; fi
     files=$(words "$(tar -xOf "$WORK/offer" files)")
     if [ "$DRY" = yes ]; then

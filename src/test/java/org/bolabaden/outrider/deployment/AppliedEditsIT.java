@@ -81,7 +81,11 @@ class AppliedEditsIT {
     @Tag("long")
     void aRunFromANodeThatAnInterruptedRunHasNotReachedFinishesItAndSharesNoLaterEdit() throws IOException {
         fleet.node(1).sh("sed -i -E 's/graceTimeOut: [0-9]+s/graceTimeOut: 77s/' /etc/bolabaden/" + STATIC);
-        String added = middleware(1, "added");
+        String added = "traefik/dynamic/added.yaml";
+        for (int node : AppliedFleet.NODES) {
+            fleet.write(node, "traefik/users", "admin:secret\n");
+        }
+        fleet.write(1, added, "http: {middlewares: {added: {basicAuth: {usersFile: /etc/traefik/users}}}}\n");
         assertThat(fleet.applyUntil(1, List.of(), Cut.INT, 2, "restarted")).isEmpty();
         fleet.awaitQuiet();
         String later = middleware(1, "later");
