@@ -2,7 +2,7 @@
 import { el, morph, patch, text } from "./dom.js";
 import { labelled, short } from "./names.js";
 import { inButtons, OPTIONS } from "./refusals.js";
-import { change, NotSent, Refusal } from "./sidecar.js";
+import { ask, change, NotSent, Refusal } from "./sidecar.js";
 import { clock } from "./times.js";
 
 const LASTING = [["", "until you end it"], ["10m", "10 minutes"], ["30m", "30 minutes"], ["2h", "2 hours"], ["12h", "12 hours"]];
@@ -56,6 +56,19 @@ function ending(drain, said, done) {
   return made;
 }
 
+/** Returns why the change that the sidecar has taken may not hold. */
+async function shortcomings() {
+  try {
+    const { unsaved, obstacles } = await ask("api/v1/outcomes/drains");
+    return [
+      ...obstacles.map((why) => `A proxy here does not get the change: ${why}.`),
+      ...(unsaved ? [`The change is not saved (${unsaved}), so a restart of Outrider may undo it.`] : []),
+    ];
+  } catch {
+    return ["The sidecar has taken the change, but whether it is saved is unknown."];
+  }
+}
+
 /**
  * Sends a change, and tells in `said` how it goes. Meanwhile the same change is not sent again; a disabled button would lose the
  * focus. Returns the Refusal if the sidecar refused, else null.
@@ -71,8 +84,8 @@ async function perform(said, request, done) {
   const warnings = [];
   say("idle", "Waiting for the sidecar …");
   try {
-    await change(...request, { late, warned: (warning) => warnings.push(`! ${warning}`) });
-    say("warn", warnings.join(" "));
+    if (await change(...request, { late, warned: (warning) => warnings.push(warning) })) warnings.push(...await shortcomings());
+    say("warn", warnings.map((warning) => `! ${warning}`).join(" "));
     return null;
   } catch (failed) {
     if (failed instanceof Refusal) say("bad", failed.message);
