@@ -164,7 +164,7 @@ final class RedeployFailedRequestsCheck {
                                     0));
                 }
             });
-            return totals;
+            return Map.copyOf(totals);
         } catch (IOException silent) {
             return Map.of();
         }
