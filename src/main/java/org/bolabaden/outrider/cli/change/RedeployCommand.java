@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
@@ -37,13 +38,18 @@ public final class RedeployCommand extends BaseCommand {
     /** The installer's wrapper sets this to the directory in which the command was typed, and runs the command itself. */
     private static final String WRAPPER_DIRECTORY = "BOLABADEN_DIRECTORY";
 
+    // Without a name, the parser takes the command's first word for one.
     @Parameters(
-            arity = "1..*",
+            index = "0",
+            paramLabel = "NAME",
+            description = "Only the containers of this site, HOST/PATH or name in Traefik (default: the whole project)")
+    private String first = "";
+
+    @Parameters(
+            index = "1..*",
             paramLabel = "COMMAND",
-            description =
-                    "The command that replaces the containers, such as docker compose up -d. A NAME before -- limits the"
-                            + " redeploy to the containers of one site, of HOST/PATH, or of a name in Traefik")
-    private List<String> words = List.of();
+            description = "The command that replaces the containers, such as docker compose up -d")
+    private List<String> rest = List.of();
 
     @Option(
             names = "--rollback",
@@ -81,7 +87,7 @@ public final class RedeployCommand extends BaseCommand {
                                 () -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
         HeldRequests.Times times = holdTimes();
         List<String> command = command();
-        Optional<String> name = Optional.of(words.getFirst()).filter(_ -> command.size() < words.size());
+        Optional<String> name = Optional.of(first).filter(_ -> command.size() == rest.size());
         NodeSettings settings = files().settings();
         SidecarClient sidecar = new SidecarClient(settings);
         RedeployScope scope = RedeployScope.find(sidecar, settings, name, project(command));
@@ -121,6 +127,7 @@ public final class RedeployCommand extends BaseCommand {
 
     /** Returns the words after {@code --}. Without that, the first word is the name. */
     private List<String> command() {
+        List<String> words = Stream.concat(Stream.of(first), rest.stream()).toList();
         List<String> typed = spec().commandLine().getParseResult().originalArgs();
         int named = typed.contains("--") ? words.size() - (typed.size() - typed.indexOf("--") - 1) : 1;
         if (named > 1 || named == words.size()) {
