@@ -263,7 +263,7 @@ class HeldRequestsIT {
         install(2);
         FleetPhone phone = new FleetPhone(alder);
         fleet.nodes()
-                .forEach(node -> node.installed().watcher().add("notify: [" + phone.receiver("error", "") + "]\n"));
+                .forEach(node -> node.installed().watcher().add("notify: [" + phone.receiver("error", "5s") + "]\n"));
         start();
         Instant begun = Instant.now();
 
