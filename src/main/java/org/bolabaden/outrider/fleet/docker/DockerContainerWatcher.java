@@ -132,6 +132,8 @@ public final class DockerContainerWatcher implements Stage {
         try {
             String version = api.version();
             api.follow(version, SILENCE, () -> list(api, version), event -> {
+                // On a busy host the stream never falls silent, so one iteration lasts for ever.
+                worker.heartbeat().beat();
                 synchronized (reading) {
                     onEvent(event, api, version);
                 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,18 @@ class DockerContainerWatcherTest {
                 .flatMap(seen -> seen.published().stream())
                 .map(PublishedPortService::name)
                 .toList();
+    }
+
+    @Test
+    void aDockerWhoseEventsNeverPauseDoesNotMakeTheThreadSeemStuck() {
+        await().until(stage::isSubscribed);
+        long tenMinutesLater = System.nanoTime() + Duration.ofMinutes(10).toNanos();
+
+        docker.tell("{\"Action\": \"start\"}");
+
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> stage.heartbeats()
+                        .allMatch(heartbeat -> heartbeat.fault(tenMinutesLater).isEmpty()));
     }
 
     @Test
