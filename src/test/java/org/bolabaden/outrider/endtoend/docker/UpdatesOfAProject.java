@@ -119,7 +119,7 @@ class UpdatesOfAProject {
                 .formatted(inbox(), EverydayCommands.RECEIVER.replace("127.0.0.1", first.address())));
         awaitWell();
         nodes.forEach(node -> node.sh("""
-                echo 'notify: [{webhook: {url: "http://%s:9999/"}}]' >>/etc/bolabaden/watcher.yaml
+                echo 'notify: [{ntfy: {url: "http://%s:9999/alerts"}, alert_after: 0s}]' >>/etc/bolabaden/watcher.yaml
                 outrider notify --test 2>&1
                 """.formatted(first.address())));
     }
