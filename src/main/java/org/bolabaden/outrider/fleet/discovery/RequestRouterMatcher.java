@@ -17,6 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.OwnerRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.FleetWideRoute;
+import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
@@ -32,7 +33,7 @@ record RequestRouterMatcher(
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */
     private static final Comparator<Candidate> ORDER =
-            Comparator.comparingInt(Candidate::priority).reversed().thenComparing(Candidate::kind);
+            RouterOrder.byPriority(Candidate::priority).thenComparing(Candidate::kind);
 
     /**
      * A router that may get the request, with the priority that it would have if all containers ran behind one Traefik.

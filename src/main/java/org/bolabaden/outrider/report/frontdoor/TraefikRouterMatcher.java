@@ -2,7 +2,6 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -112,7 +112,7 @@ final class TraefikRouterMatcher {
     TraefikRouterMatcher(Collection<Router> routers, TraefikConfig traefik, Kept kept) {
         this.kept = kept;
         this.tcpCatchAlls = traefik.tcp().routers().values().stream()
-                .filter(router -> router.enabled() && router.ruleText().strip().equals("HostSNI(`*`)"))
+                .filter(router -> router.enabled() && RouterOrder.takesAllConnections(router))
                 .toList();
         kept.entries.begin(List.of());
         for (Router router : routers) {
@@ -199,12 +199,12 @@ final class TraefikRouterMatcher {
     private Outcome outcomeAt(EntryPointMode mode, List<Router> routers, ServedHostName name) {
         Router best = routers.stream()
                 .filter(mode::has)
-                .max(Comparator.comparingInt(Router::priority))
+                .min(RouterOrder.byPriority(Router::priority))
                 .orElseThrow();
         return tcpCatchAll(mode)
                 .or(() -> wideOnes(name, best.priority())
                         .filter(mode::has)
-                        .max(Comparator.comparingInt(Router::priority))
+                        .min(RouterOrder.byPriority(Router::priority))
                         .filter(router -> (!router.isOwn() || passesOn(router)) && !leadsTo(router, routers, name)))
                 .<Outcome>map(Outcome.Taken::new)
                 .orElse(Outcome.Routed.by(routers, mode));
@@ -216,7 +216,8 @@ final class TraefikRouterMatcher {
      */
     private Optional<Router> tcpCatchAll(EntryPointMode mode) {
         return tcpCatchAlls.stream()
-                .filter(router -> !mode.tls() && mode.has(router))
+                .filter(mode::has)
+                .filter(router -> RouterOrder.tcpComesFirst(Rule.readOrGuess(router.ruleText()), mode.tls(), true))
                 .findFirst();
     }
 

@@ -127,7 +127,7 @@ public final class DnsRecordsStage implements Stage {
                         settings.get()
                                 .withdrawal()
                                 .edge()
-                                .map(check -> new LocalProxyHealthCheck(check, healthInputs.deadEdge(), vertx, events)),
+                                .map(check -> new LocalProxyHealthCheck(check, healthInputs.deadEdge(), events)),
                         healthInputs.unserved(),
                         healthInputs.membership(),
                         events,

@@ -1,12 +1,5 @@
 package org.bolabaden.outrider.apply.dns.update;
 
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
-import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.LocalProxyHealth;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
-import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -26,23 +18,21 @@ import org.bolabaden.outrider.support.observe.TrackedFault;
  */
 final class LocalProxyHealthCheck implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
+
     private static final Duration MAX_ITERATION = Duration.ofMinutes(1);
     // At least this many checks run within the configured failure time, so that a short time is honoured too.
     private static final int MIN_PROBES = 4;
 
     private final EdgeCheck check;
-    private final Supplier<Optional<String>> deadEdge;
-    private final VertxHttpClient http;
+    private final LocalProxyProbe proxies;
     private final Duration pause;
     private final TrackedFault fault;
     private final PeriodicWorker worker;
     private volatile LocalProxyHealth health = LocalProxyHealth.UNKNOWN;
 
-    LocalProxyHealthCheck(EdgeCheck check, Supplier<Optional<String>> deadEdge, Vertx vertx, EventSink events) {
-        this.deadEdge = deadEdge;
+    LocalProxyHealthCheck(EdgeCheck check, Supplier<Optional<String>> deadEdge, EventSink events) {
         this.check = check;
-        this.http = httpClient(vertx);
+        this.proxies = new LocalProxyProbe(check, deadEdge, events);
         this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(MIN_PROBES)));
         this.fault = new TrackedFault(events);
         this.worker = new PeriodicWorker(
@@ -55,17 +45,13 @@ final class LocalProxyHealthCheck implements AutoCloseable {
         worker.start();
     }
 
-    static VertxHttpClient httpClient(Vertx vertx) {
-        return new VertxHttpClient(vertx, DEADLINE, 1);
-    }
-
     /** Returns why this node's proxies count as dead, or empty if they do not. */
     Optional<String> dead() {
         return health.dead();
     }
 
-    private Duration probe() throws InterruptedException {
-        LocalProxyHealth now = health.next(fault(check, deadEdge, http), System.nanoTime(), check.after());
+    private Duration probe() {
+        LocalProxyHealth now = health.next(proxies.fault(), System.nanoTime(), check.after());
         health = now;
         String asked = check.url().map(url -> " " + url).orElse("");
         now.dead()
@@ -77,39 +63,9 @@ final class LocalProxyHealthCheck implements AutoCloseable {
         return pause;
     }
 
-    /** Returns what is wrong with the proxies now: by the check's URL, or by the sidecar's verdict if it has none. */
-    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> deadEdge, VertxHttpClient http)
-            throws InterruptedException {
-        return check.url().isPresent() ? request(check.url().get(), check, http) : deadEdge.get();
-    }
-
-    /**
-     * Makes one request and returns what is wrong with the response, or empty if it is good. The certificate is not
-     * verified.
-     */
-    private static Optional<String> request(URI url, EdgeCheck check, VertxHttpClient http)
-            throws InterruptedException {
-        try {
-            RequestOptions request = VertxHttpClient.request(HttpMethod.GET, url);
-            // The name goes into the Host header and the TLS handshake, while the connection goes to the URL's host.
-            check.host()
-                    .ifPresent(name -> request.setServer(
-                                    SocketAddress.inetSocketAddress(request.getPort(), request.getHost()))
-                            .setHost(name));
-            HttpClientOptions trustAll =
-                    new HttpClientOptions().setTrustAll(true).setVerifyHost(false);
-            int status = VertxHttpClient.await(http.send(request, "", trustAll), DEADLINE)
-                    .status();
-            return check.status().filter(good -> !good.contains(status)).map(bad -> "HTTP " + status);
-        } catch (IOException silent) {
-            return Optional.of(String.valueOf(silent.getMessage()));
-        } catch (RuntimeException bug) {
-            return Optional.of(bug.toString());
-        }
-    }
-
     @Override
     public void close() {
         worker.close();
+        proxies.close();
     }
 }

@@ -38,10 +38,11 @@ public final class ZoneChangePreview {
         VertxHttpClient http = DnsRecordsStage.httpClient(vertx);
         DnsZoneClient zone = DnsZoneClient.of(settings, environment, http);
         Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(http).find(settings.address(), settings.types());
-        Optional<String> edge = settings.withdrawal().edge().isPresent()
-                ? LocalProxyHealthCheck.fault(
-                        settings.withdrawal().edge().get(), deadEdge, LocalProxyHealthCheck.httpClient(vertx))
-                : Optional.empty();
+        Optional<String> edge = settings.withdrawal().edge().flatMap(check -> {
+            try (LocalProxyProbe proxies = new LocalProxyProbe(check, deadEdge, _ -> {})) {
+                return proxies.fault();
+            }
+        });
         DesiredRecordsInput input = new DesiredRecordsInput(drained, edge, Map.of(), Set.of());
         List<DnsStatus.OfSet> sets = ZoneReconciler.readAndPlan(
                 zone,

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.importing.draft.ImportedServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
@@ -41,7 +42,7 @@ record ConvertedRouter(
     /** Returns the router's priority. A TCP router for every name comes last unless it sets one. */
     long priority() {
         boolean set = router.definition().at("priority").node().asLong() != 0;
-        if (isTcp() && !set && router.ruleText().strip().equals("HostSNI(`*`)")) {
+        if (!set && RouterOrder.takesAllConnections(router)) {
             return -1;
         }
         return set ? router.definition().at("priority").node().asLong() : router.priority();

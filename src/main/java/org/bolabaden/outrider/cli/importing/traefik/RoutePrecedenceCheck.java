@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.RuleScope;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Match;
 
 /**
@@ -40,7 +41,7 @@ final class RoutePrecedenceCheck {
     static void compare(List<ConvertedRouter> routers) {
         RoutePrecedenceCheck check = new RoutePrecedenceCheck();
         List<ConvertedRouter> byPriority = routers.stream()
-                .sorted(Comparator.comparingLong(ConvertedRouter::priority).reversed())
+                .sorted(RouterOrder.byPriority(ConvertedRouter::priority))
                 .toList();
         for (String host : TraefikSampleRequests.hosts(routers)) {
             List<Claim> claims = routers.stream()
@@ -175,12 +176,11 @@ final class RoutePrecedenceCheck {
                 continue;
             }
             if (router.isTcp() != like.isTcp()) {
-                // Priorities do not apply between TCP and HTTP routers: Traefik gives the connection to the TCP router,
-                // unless an HTTPS router names the host.
                 if (router.isTcp()
-                        && (!entryPoint.tls()
-                                || (!like.rule().hosts().contains(host)
-                                        && !router.rule().hosts().isEmpty()))) {
+                        && RouterOrder.tcpComesFirst(
+                                router.rule(),
+                                entryPoint.tls(),
+                                like.rule().hosts().contains(host))) {
                     takers.add(router);
                 }
             } else if (router.priority() >= lowest) {

@@ -56,6 +56,10 @@ public final class TraefikReachabilityMonitor {
     private static final Duration AFTER_HELLO = Duration.ofMillis(100);
     private static final Duration STANDS_IN_FOR = AFTER_HELLO.multipliedBy(2);
 
+    private static final ServiceName LOCAL_PORTS = new ServiceName("outrider-local-ports");
+    private static final HealthCheckDefinition LOCAL_CONNECTION =
+            new HealthCheckDefinition.Tcp(new HealthCheckDefinition.Schedule(INTERVAL, Duration.ofMillis(500)));
+
     private final Supplier<ProbeEngine> engine;
     private final BatchedProbeSchedule schedule =
             new BatchedProbeSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
@@ -203,6 +207,15 @@ public final class TraefikReachabilityMonitor {
             }
             probeWithMaxTimeout(edge, rateLimiter);
         }
+    }
+
+    /** Returns true if the address takes a connection now. Blocks for half a second at most. */
+    public boolean connects(Endpoint address) {
+        return engine.get()
+                .probeOnce(SyntheticProbeBackendFactory.of(LOCAL_PORTS, address, LOCAL_CONNECTION))
+                .handle((result, _) -> result != null && result.passed())
+                .toCompletableFuture()
+                .join();
     }
 
     /** Finds out whether an edge that has missed the user's timeout answers later. */

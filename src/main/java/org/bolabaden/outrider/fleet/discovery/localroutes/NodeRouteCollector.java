@@ -28,6 +28,7 @@ import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChain;
+import org.bolabaden.outrider.fleet.traefik.model.RouterOrder;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -330,7 +331,7 @@ final class NodeRouteCollector {
                 .with(one.copyPolicy().stricter(other.copyPolicy()));
         Optional<OwnerRouter> plain = Stream.of(one, other)
                 .flatMap(route -> route.variant(EntryPointScheme.HTTP).stream())
-                .max(Comparator.comparingInt(OwnerRouter::priority));
+                .min(RouterOrder.byPriority(OwnerRouter::priority));
         // A route is compared by the access control of its main scheme alone.
         return plain.map(router -> first.with(
                         EntryPointScheme.HTTP,

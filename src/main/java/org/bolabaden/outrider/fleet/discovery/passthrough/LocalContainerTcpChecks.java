@@ -1,12 +1,10 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -17,13 +15,18 @@ import org.bolabaden.outrider.support.time.Deadline;
  * and is not thread-safe.
  */
 final class LocalContainerTcpChecks {
-    private static final int CONNECT_MILLIS = 500;
+
     private static final Duration BETWEEN = Duration.ofSeconds(1);
     private static final Duration WHILE_NEVER_REACHED = Duration.ofSeconds(10);
 
+    private final Predicate<Endpoint> connects;
     private final Map<Endpoint, Result> results = new HashMap<>();
 
     private record Result(boolean everReached, boolean reached, Deadline due) {}
+
+    LocalContainerTcpChecks(Predicate<Endpoint> connects) {
+        this.connects = connects;
+    }
 
     /**
      * Checks those of the given containers whose connection check is due, and returns all that are down. Forgets
@@ -43,17 +46,8 @@ final class LocalContainerTcpChecks {
         if (!last.due().hasPassed()) {
             return last;
         }
-        boolean reached = connects(container) || (last.reached() && connects(container));
+        boolean reached = connects.test(container) || (last.reached() && connects.test(container));
         boolean ever = reached || last.everReached();
         return new Result(ever, reached, Deadline.after(ever ? BETWEEN : WHILE_NEVER_REACHED));
-    }
-
-    static boolean connects(Endpoint container) {
-        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(container.host(), container.port()), CONNECT_MILLIS);
-            return true;
-        } catch (IOException unreachable) {
-            return false;
-        }
     }
 }

@@ -27,7 +27,8 @@ final class PassthroughConnectivityProber {
     private static final Duration MAX_ITERATION = Duration.ofMinutes(10);
 
     private final PassthroughPortProber portProber;
-    private final LocalContainerTcpChecks containers = new LocalContainerTcpChecks();
+    private final TraefikReachabilityMonitor reachability;
+    private final LocalContainerTcpChecks containers;
     private final Runnable changed;
     private final PeriodicWorker worker;
 
@@ -51,6 +52,8 @@ final class PassthroughConnectivityProber {
             Runnable changed,
             EventSink events) {
         this.portProber = new PassthroughPortProber(proven, reachability, () -> worker().wake());
+        this.reachability = reachability;
+        this.containers = new LocalContainerTcpChecks(reachability::connects);
         this.portTests = new PassthroughPortProber.Results(proven, Set.of());
         this.listening = listening;
         this.changed = changed;
@@ -113,7 +116,7 @@ final class PassthroughConnectivityProber {
             allRelaysDue = Deadline.after(IDLE);
         }
         return relays.stream()
-                .filter(relay -> known.contains(relay) || LocalContainerTcpChecks.connects(relay))
+                .filter(relay -> known.contains(relay) || reachability.connects(relay))
                 .collect(Collectors.toSet());
     }
 }

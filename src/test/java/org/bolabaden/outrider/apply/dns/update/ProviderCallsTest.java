@@ -78,18 +78,19 @@ class ProviderCallsTest {
         return context;
     }
 
-    private Optional<String> fault(Optional<HttpStatusRanges> status) throws InterruptedException {
-        return LocalProxyHealthCheck.fault(
-                new EdgeCheck(Optional.of(url), Optional.of("www.example.org"), status, Duration.ofSeconds(30)),
-                Optional::empty,
-                http);
+    private Optional<String> fault(Optional<HttpStatusRanges> status) {
+        EdgeCheck check =
+                new EdgeCheck(Optional.of(url), Optional.of("www.example.org"), status, Duration.ofSeconds(30));
+        try (LocalProxyProbe proxies = new LocalProxyProbe(check, Optional::empty, _ -> {})) {
+            return proxies.fault();
+        }
     }
 
     @Test
     void ourOwnProxiesAreAskedByTheNameAndWhateverTheirCertificate() throws Exception {
         assertThat(fault(Optional.empty())).isEmpty();
         assertThat(hosts).singleElement().asString().startsWith("www.example.org");
-        assertThat(fault(Optional.of(HttpStatusRanges.DEFAULT))).contains("HTTP 503");
+        assertThat(fault(Optional.of(HttpStatusRanges.DEFAULT))).contains("status:503");
         server.stop(0);
         assertThat(fault(Optional.empty()).orElse("")).contains("refused");
     }
