@@ -3,9 +3,7 @@ package org.bolabaden.outrider.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +21,7 @@ import org.bolabaden.outrider.config.distribution.GitRepository;
 import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.deployment.Promtool;
 import org.bolabaden.outrider.health.sentinel.RedisFleet;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +84,7 @@ class AlertsIT {
     /** A webhook receiver that the test can close and open again. */
     private static final class Receiver implements AutoCloseable {
         private final int port;
-        private HttpServer server;
+        private PlainHttpServer server;
 
         Receiver(int port) throws IOException {
             this.port = port;
@@ -97,18 +96,15 @@ class AlertsIT {
         }
 
         void open() throws IOException {
-            server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
-            server.createContext("/", exchange -> {
+            server = new PlainHttpServer("127.0.0.1", port, exchange -> {
                 exchange.getRequestBody().readAllBytes();
-                exchange.sendResponseHeaders(204, -1);
-                exchange.close();
+                PlainHttpServer.respond(exchange, 204, "");
             });
-            server.start();
         }
 
         @Override
         public void close() {
-            server.stop(0);
+            server.close();
         }
     }
 

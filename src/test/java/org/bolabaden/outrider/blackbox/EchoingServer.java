@@ -1,20 +1,15 @@
 package org.bolabaden.outrider.blackbox;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /** Refuses whatever it is asked, and says it all back, as servers in trouble do: path, headers and body. */
 final class EchoingServer implements AutoCloseable {
-    private final HttpServer server;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final PlainHttpServer server;
     private final Map<String, String> bodies = new ConcurrentHashMap<>();
     private final Map<String, String> requests = new ConcurrentHashMap<>();
     private final String own;
@@ -26,10 +21,7 @@ final class EchoingServer implements AutoCloseable {
      */
     EchoingServer(String own) throws IOException {
         this.own = own;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::answer);
-        server.setExecutor(threads);
-        server.start();
+        server = new PlainHttpServer(this::answer);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -38,13 +30,11 @@ final class EchoingServer implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
         bodies.merge(place, body, EchoingServer::joined);
         requests.merge(place, path + exchange.getRequestHeaders().values(), EchoingServer::joined);
-        byte[] response = ("refused: " + own + path
-                        + exchange.getRequestHeaders().values() + body)
-                .getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Location", "http://127.0.0.1/" + own);
-        exchange.sendResponseHeaders(status(path), response.length);
-        exchange.getResponseBody().write(response);
-        exchange.close();
+        PlainHttpServer.respond(
+                exchange,
+                status(path),
+                "refused: " + own + path + exchange.getRequestHeaders().values() + body);
     }
 
     private static int status(String path) {
@@ -60,7 +50,7 @@ final class EchoingServer implements AutoCloseable {
     }
 
     int port() {
-        return server.getAddress().getPort();
+        return server.port();
     }
 
     /** What was sent in bodies, by the first part of the path. */
@@ -75,7 +65,6 @@ final class EchoingServer implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,18 +23,16 @@ class ErrorPageIT {
 
     private final List<String> messages = new CopyOnWriteArrayList<>();
     private volatile boolean broken;
-    private HttpServer server;
+    private PlainHttpServer server;
 
     @BeforeEach
     void startTheApplicationAndThePhone() throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.createContext("/", this::answer);
-        server.start();
+        server = new PlainHttpServer(this::answer);
     }
 
     @AfterEach
     void stop() {
-        server.stop(0);
+        server.close();
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -52,7 +49,7 @@ class ErrorPageIT {
 
     @Test
     void onlyTheStatusIsToldAndExplainPrintsTheCommandThatShowsThePage(@TempDir Path directory) {
-        String address = "127.0.0.1:" + server.getAddress().getPort();
+        String address = "127.0.0.1:" + server.port();
         try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V3_2)
                         .backend("shop", "mode http", "option forwardfor", "server one " + address)
                         .httpFrontend("web", "shop")

@@ -6,17 +6,15 @@ import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +36,7 @@ class FalsePeerIT {
     Path directory;
 
     private final Queue<String> heard = new ConcurrentLinkedQueue<>();
-    private HttpServer stranger;
+    private PlainHttpServer stranger;
     private Sidecar one;
     private Sidecar two;
 
@@ -60,7 +58,7 @@ class FalsePeerIT {
         one.close();
         two.close();
         if (stranger != null) {
-            stranger.stop(0);
+            stranger.close();
         }
     }
 
@@ -85,14 +83,12 @@ class FalsePeerIT {
     }
 
     private int listen(int port) throws IOException {
-        stranger = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        stranger.createContext("/", request -> {
+        stranger = new PlainHttpServer("127.0.0.1", port, request -> {
             heard.add(request.getRequestHeaders().entrySet().toString());
             response.to(request);
             request.close();
         });
-        stranger.start();
-        return stranger.getAddress().getPort();
+        return stranger.port();
     }
 
     private static void send(HttpExchange request, int status, String body) throws IOException {
@@ -153,7 +149,7 @@ class FalsePeerIT {
         assertThat(heard).anyMatch(request -> request.contains(TOKEN));
 
         assertThat(ask("Bearer " + TOKEN)).isEqualTo(200);
-        stranger.stop(0);
+        stranger.close();
         heard.clear();
         listen(port);
 

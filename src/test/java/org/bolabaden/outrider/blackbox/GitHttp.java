@@ -1,12 +1,9 @@
 package org.bolabaden.outrider.blackbox;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -14,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /** git's own HTTP server behind a password: {@code git http-backend} as a CGI. */
 final class GitHttp implements AutoCloseable {
-    private final HttpServer server;
+    private final PlainHttpServer server;
     private final Path root;
     private volatile String password;
     private volatile Runnable beforePost = () -> {};
@@ -27,14 +24,11 @@ final class GitHttp implements AutoCloseable {
     GitHttp(Path root, String password) throws IOException {
         this.root = root;
         this.password = password;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", this::answer);
-        server.start();
+        server = new PlainHttpServer(this::answer);
     }
 
     String url(String repository) {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + repository;
+        return "http://127.0.0.1:" + server.port() + "/" + repository;
     }
 
     /** The token expires in the middle of git's next command: after its first request, and before its second. */
@@ -121,6 +115,6 @@ final class GitHttp implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
+        server.close();
     }
 }

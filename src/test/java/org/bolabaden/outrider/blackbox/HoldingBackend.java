@@ -1,34 +1,28 @@
 package org.bolabaden.outrider.blackbox;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /** A web server on loopback that answers with its name. It holds a request for {@code /held} until it is released. */
 final class HoldingBackend implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Semaphore released = new Semaphore(0);
     private final String name;
-    private final HttpServer server;
+    private final PlainHttpServer server;
 
     HoldingBackend(String name, String address, int port) throws IOException {
         this.name = name;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(address), port), 0);
-        server.setExecutor(threads);
-        server.createContext("/", this::answer);
-        server.start();
+        server = new PlainHttpServer(address, port, this::answer);
     }
 
     int port() {
-        return server.getAddress().getPort();
+        return server.port();
     }
 
     /**
@@ -50,16 +44,13 @@ final class HoldingBackend implements AutoCloseable {
         if (exchange.getRequestURI().getPath().equals("/held")) {
             released.acquireUninterruptibly();
         }
-        byte[] body = name.getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(200, body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
+        PlainHttpServer.respond(exchange, 200, name);
     }
 
     @Override
     public void close() {
         released.release(released.getQueueLength());
-        server.stop(0);
+        server.close();
         threads.close();
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.blackbox;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -11,11 +10,9 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /** Takes what is sent over OTLP/HTTP, and reads it with the published protocol's own messages. */
 final class OtlpReceiver implements AutoCloseable {
@@ -24,19 +21,14 @@ final class OtlpReceiver implements AutoCloseable {
     final List<Metric> metrics = new CopyOnWriteArrayList<>();
     final List<String> services = new CopyOnWriteArrayList<>();
     final List<String> authorizations = new CopyOnWriteArrayList<>();
-    private final HttpServer server;
+    private final PlainHttpServer server;
     private volatile boolean refusing;
 
     OtlpReceiver() {
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        server.createContext("/otlp/v1/traces", exchange -> answer(exchange, this::traces));
-        server.createContext("/otlp/v1/logs", exchange -> answer(exchange, this::logs));
-        server.createContext("/otlp/v1/metrics", exchange -> answer(exchange, this::metrics));
-        server.start();
+        server = new PlainHttpServer(exchange -> PlainHttpServer.respond(exchange, 404, ""))
+                .below("/otlp/v1/traces", exchange -> answer(exchange, this::traces))
+                .below("/otlp/v1/logs", exchange -> answer(exchange, this::logs))
+                .below("/otlp/v1/metrics", exchange -> answer(exchange, this::metrics));
     }
 
     /** Takes a body. */
@@ -45,7 +37,7 @@ final class OtlpReceiver implements AutoCloseable {
     }
 
     String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/otlp";
+        return "http://127.0.0.1:" + server.port() + "/otlp";
     }
 
     /** Sets whether every request is answered with 400, which exporters do not retry. */
@@ -103,6 +95,6 @@ final class OtlpReceiver implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
+        server.close();
     }
 }

@@ -5,11 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.blackbox.Sidecar.TIMEOUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,27 +30,23 @@ class OutboundIT {
 
     private static final Set<String> CAUGHT = ConcurrentHashMap.newKeySet();
     private static final Set<String> ASKED = new ConcurrentSkipListSet<>();
-    private static HttpServer trap;
-    private static HttpServer sly;
+    private static PlainHttpServer trap;
+    private static PlainHttpServer sly;
     private static Sidecar sidecar;
 
     @BeforeAll
     static void whateverItAsksSendsItElsewhere() throws IOException {
-        trap = server();
-        trap.createContext("/", exchange -> {
+        trap = new PlainHttpServer(exchange -> {
             CAUGHT.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + exchange.getRequestHeaders());
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
+            PlainHttpServer.respond(exchange, 200, "");
         });
-        sly = server();
-        sly.createContext("/", exchange -> {
+        sly = new PlainHttpServer(exchange -> {
             ASKED.add(exchange.getRequestURI().getPath());
             exchange.getResponseHeaders().set("Location", trapped("/metadata"));
-            exchange.sendResponseHeaders(exchange.getRequestMethod().equals("GET") ? 302 : 307, -1);
-            exchange.close();
+            PlainHttpServer.respond(exchange, exchange.getRequestMethod().equals("GET") ? 302 : 307, "");
         });
         Files.writeString(directory.resolve("token"), "correct-horse-battery");
-        int there = sly.getAddress().getPort();
+        int there = sly.port();
         sidecar = new Sidecar(directory);
         sidecar.write("watcher.yaml", """
                         node: n1
@@ -83,18 +77,12 @@ class OutboundIT {
     @AfterAll
     static void stop() {
         sidecar.close();
-        trap.stop(0);
-        sly.stop(0);
-    }
-
-    private static HttpServer server() throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.start();
-        return server;
+        trap.close();
+        sly.close();
     }
 
     private static String trapped(String path) {
-        return "http://127.0.0.1:" + trap.getAddress().getPort() + path;
+        return "http://127.0.0.1:" + trap.port() + path;
     }
 
     @Test

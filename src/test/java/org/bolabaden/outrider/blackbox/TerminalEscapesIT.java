@@ -8,16 +8,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,28 +34,26 @@ class TerminalEscapesIT {
     @TempDir
     static Path directory;
 
-    private static HttpServer hostile;
+    private static PlainHttpServer hostile;
     private static Sidecar sidecar;
     /** Commands with this configuration ask a server that gives the sidecar's responses a hostile twist. */
     private static Path deceived;
 
     @BeforeAll
     static void aSidecarAmongHostileNeighbours() throws IOException {
-        hostile = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        hostile.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        int port = hostile.getAddress().getPort();
+        hostile = new PlainHttpServer(TerminalEscapesIT::deceive);
+        int port = hostile.port();
         Path words = Files.writeString(directory.resolve("words"), HOSTILE);
         sidecar = new Sidecar(directory);
         deceived = Files.createDirectory(directory.resolve("deceived"));
-        hostile.createContext("/", TerminalEscapesIT::deceive);
-        hostile.createContext(
+        hostile.below(
                 "/git/",
                 exchange -> answer(
                         exchange,
                         200,
                         "application/x-git-upload-pack-advertisement",
                         "001e# service=git-upload-pack\n0000" + packet("ERR " + HOSTILE)));
-        hostile.start();
+
         String services = """
                 version: 1
                 http:
@@ -82,7 +77,7 @@ class TerminalEscapesIT {
     @AfterAll
     static void stop() {
         sidecar.close();
-        hostile.stop(0);
+        hostile.close();
     }
 
     private static String packet(String text) {
@@ -195,7 +190,7 @@ class TerminalEscapesIT {
                 .write(
                         "distribution.yaml",
                         "method: git\nrepo: \"http://127.0.0.1:%d/git/a.git\"\ninterval: 1s\n"
-                                .formatted(hostile.getAddress().getPort()));
+                                .formatted(hostile.port()));
         // Which ends, since there is nothing to serve.
         assertClean(fetched, List.of("run", "lint"));
     }

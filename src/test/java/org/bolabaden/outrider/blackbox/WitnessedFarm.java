@@ -1,11 +1,9 @@
 package org.bolabaden.outrider.blackbox;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -22,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /**
  * Three servers behind a HAProxy, with its log and a client's records. The backend {@code plain} has no retries, and
@@ -35,7 +34,7 @@ final class WitnessedFarm implements AutoCloseable {
     final HaproxyProcess haproxy;
 
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
-    private final Map<String, HttpServer> servers = new HashMap<>();
+    private final Map<String, PlainHttpServer> servers = new HashMap<>();
     private final DatagramSocket syslog = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
 
@@ -80,20 +79,16 @@ final class WitnessedFarm implements AutoCloseable {
     }
 
     void start(String name) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", port(name)), 200);
-        server.setExecutor(Thread::startVirtualThread);
-        server.createContext("/", exchange -> {
+        PlainHttpServer server = new PlainHttpServer("127.0.0.1", port(name), exchange -> {
             LockSupport.parkNanos(delays.getOrDefault(name, 30) * 1_000_000L);
             exchange.getResponseHeaders().set("Server", name);
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
+            PlainHttpServer.respond(exchange, 200, "");
         });
-        server.start();
         servers.put(name, server);
     }
 
     void kill(String name) {
-        servers.remove(name).stop(0);
+        servers.remove(name).close();
     }
 
     private void request(String backend) {
@@ -145,6 +140,6 @@ final class WitnessedFarm implements AutoCloseable {
         clock.shutdownNow();
         haproxy.close();
         syslog.close();
-        servers.values().forEach(server -> server.stop(0));
+        servers.values().forEach(server -> server.close());
     }
 }

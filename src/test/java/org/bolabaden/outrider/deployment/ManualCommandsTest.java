@@ -2,11 +2,9 @@ package org.bolabaden.outrider.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -18,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.OutriderCommand;
 import org.bolabaden.outrider.deployment.ManualPage.Example;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +35,7 @@ class ManualCommandsTest {
     private static final Set<String> WANT_NO_SIDECAR =
             Set.of("lint", "explain", "schema", "template", "version", "completion");
     private static final CommandLine COMMANDS = new OutriderCommand().line();
-    private static final List<HttpServer> SERVERS = new ArrayList<>();
+    private static final List<PlainHttpServer> SERVERS = new ArrayList<>();
 
     @TempDir
     static Path directory;
@@ -68,23 +67,13 @@ class ManualCommandsTest {
     }
 
     private static int server() {
-        try {
-            HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.createContext("/", exchange -> {
-                exchange.sendResponseHeaders(200, -1);
-                exchange.close();
-            });
-            server.start();
-            SERVERS.add(server);
-            return server.getAddress().getPort();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        SERVERS.add(new PlainHttpServer(exchange -> PlainHttpServer.respond(exchange, 200, "")));
+        return SERVERS.getLast().port();
     }
 
     @AfterAll
     static void stop() throws IOException {
-        SERVERS.forEach(server -> server.stop(0));
+        SERVERS.forEach(PlainHttpServer::close);
         SERVERS.clear();
         noSidecar.close();
     }

@@ -1,16 +1,13 @@
 package org.bolabaden.outrider.apply.haproxy;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /** An HTTP server on loopback that answers with its name, a number counting forwarded requests, and their headers. */
 public final class EchoServer implements AutoCloseable {
-    private final HttpServer server;
+    private final PlainHttpServer server;
     private final String name;
     private final AtomicInteger requests = new AtomicInteger();
 
@@ -21,10 +18,7 @@ public final class EchoServer implements AutoCloseable {
     /** One on another address of loopback, which Outrider does not take for this machine's. */
     EchoServer(String name, String address) throws IOException {
         this.name = name;
-        server = HttpServer.create(new InetSocketAddress(address, 0), 100);
-        server.createContext("/", this::answer);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.start();
+        server = new PlainHttpServer(address, 0, this::answer);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -38,18 +32,15 @@ public final class EchoServer implements AutoCloseable {
         if (exchange.getRequestURI().getPath().startsWith("/private")) {
             exchange.getResponseHeaders().add("Set-Cookie", "session=1");
         }
-        byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(200, bytes.length);
-        exchange.getResponseBody().write(bytes);
-        exchange.close();
+        PlainHttpServer.respond(exchange, 200, body.toString());
     }
 
     public int port() {
-        return server.getAddress().getPort();
+        return server.port();
     }
 
     @Override
     public void close() {
-        server.stop(0);
+        server.close();
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
+import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -31,9 +32,9 @@ class SafetyNetTest {
     void aServerThatAnswersOverHttpStaysInWhateverItSaysFirst(HaproxyVersion version) throws Exception {
         String hints = "HTTP/1.1 103 Early Hints\r\nLink: </app.css>; rel=preload; as=style\r\n\r\n";
         String longHeaders = "X-Long: " + "x".repeat(7_000) + "\r\n";
-        try (CannedServer early = new CannedServer(hints + PAGE + "\r\npage\n");
-                CannedServer wordy = new CannedServer(PAGE + longHeaders.repeat(3) + "\r\npage\n");
-                CannedServer login = new CannedServer(PAGE.replace("200 OK", "401 No") + "\r\npage\n");
+        try (TestingHttpServer early = saying(hints + PAGE + "\r\npage\n");
+                TestingHttpServer wordy = saying(PAGE + longHeaders.repeat(3) + "\r\npage\n");
+                TestingHttpServer login = saying(PAGE.replace("200 OK", "401 No") + "\r\npage\n");
                 RenderedHaproxy haproxy =
                         web.haproxy(version, """
                         http:
@@ -77,7 +78,7 @@ class SafetyNetTest {
     @ParameterizedTest
     @EnumSource
     void aServerThatTakesConnectionsAndSaysNothingIsOut(HaproxyVersion version) throws Exception {
-        try (CannedServer mute = new CannedServer("");
+        try (TestingHttpServer mute = saying("");
                 RenderedHaproxy haproxy = web.haproxy(version, """
                         http:
                           mute.example.org: {backends: [{host: 127.0.0.1, port: %d}]}
@@ -103,5 +104,9 @@ class SafetyNetTest {
 
     private static boolean decided(String status) {
         return status.matches("UP L[67]OK|DOWN .*");
+    }
+
+    private static TestingHttpServer saying(String response) {
+        return TestingHttpServer.answering(TestingHttpServer.raw(response));
     }
 }

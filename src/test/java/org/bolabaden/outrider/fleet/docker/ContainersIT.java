@@ -3,14 +3,12 @@ package org.bolabaden.outrider.fleet.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,9 +35,8 @@ class ContainersIT {
 
     @Test
     void aPortOfAContainerIsBoundOnEveryNodeAndOneThatIsTakenHoldsNothingUp() throws IOException {
-        HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        application.start();
-        int published = application.getAddress().getPort();
+        PlainHttpServer application = new PlainHttpServer(exchange -> PlainHttpServer.respond(exchange, 404, ""));
+        int published = application.port();
         int clients = Sidecar.freePort();
         try (StandInDocker docker = new StandInDocker(directory);
                 Sidecar one = node(
@@ -70,7 +67,7 @@ class ContainersIT {
                                     "outrider.tcp=6380:80 of _cache on node1"));
             assertThat(one.get("/api/v1/discovered").body()).contains("another program listens there", "_cache");
         } finally {
-            application.stop(0);
+            application.close();
         }
     }
 }

@@ -3,20 +3,15 @@ package org.bolabaden.outrider.fleet.traefik;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.bolabaden.outrider.support.process.FreePorts;
 
 /**
@@ -33,9 +28,8 @@ public final class WebBackend implements AutoCloseable {
     private final String name;
     private final int port;
     private final ConcurrentLinkedQueue<Check> checks = new ConcurrentLinkedQueue<>();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile int health = 200;
-    private HttpServer server;
+    private PlainHttpServer server;
 
     private WebBackend(String name, int port) {
         this.name = name;
@@ -65,7 +59,7 @@ public final class WebBackend implements AutoCloseable {
      * Refuses new connections, and waits until clients have closed their kept ones, so that no request is in flight.
      */
     public void stop() {
-        server.stop(0);
+        server.close();
         await().until(() -> Stream.of("tcp", "tcp6").noneMatch(this::isConnected));
     }
 
@@ -82,14 +76,7 @@ public final class WebBackend implements AutoCloseable {
     }
 
     public void start() {
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1024);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        server.setExecutor(threads);
-        server.createContext("/", this::answer);
-        server.start();
+        server = new PlainHttpServer("127.0.0.1", port, this::answer);
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -100,16 +87,12 @@ public final class WebBackend implements AutoCloseable {
             checks.add(new Check(exchange.getRequestMethod(), target, host));
             status = health;
         }
-        byte[] body = (name + " for " + host).getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Location", "http://127.0.0.1:1/");
-        exchange.sendResponseHeaders(status, exchange.getRequestMethod().equals("HEAD") ? -1 : body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
+        PlainHttpServer.respond(exchange, status, name + " for " + host);
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.close();
+        server.close();
     }
 }

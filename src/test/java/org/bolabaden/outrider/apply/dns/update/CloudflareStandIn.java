@@ -5,10 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,9 +19,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /**
  * Imitates Cloudflare's published API for example.org and the zones that a test adds: tokens, paging, errors and the
@@ -42,7 +39,7 @@ public final class CloudflareStandIn implements AutoCloseable {
     private final Deque<Long> spent = new ArrayDeque<>();
     private final List<Hold> holds = new CopyOnWriteArrayList<>();
     private final Set<String> everEmpty = new TreeSet<>();
-    private HttpServer server;
+    private PlainHttpServer server;
     private int port;
     private int made;
     private volatile int failing;
@@ -81,16 +78,14 @@ public final class CloudflareStandIn implements AutoCloseable {
 
     /** Takes calls (again), on the same port. */
     public void start() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 50);
-        port = server.getAddress().getPort();
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/client/v4", this::handle);
-        server.start();
+        server = new PlainHttpServer("127.0.0.1", port, exchange -> PlainHttpServer.respond(exchange, 404, ""))
+                .below("/client/v4", this::handle);
+        port = server.port();
     }
 
     /** Refuses all connections. */
     public void stop() {
-        server.stop(0);
+        server.close();
     }
 
     public String url() {

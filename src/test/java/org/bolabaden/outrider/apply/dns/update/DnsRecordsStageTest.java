@@ -3,12 +3,10 @@ package org.bolabaden.outrider.apply.dns.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,6 +29,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Withdrawal;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +48,7 @@ class DnsRecordsStageTest {
     private final List<Event> events = new CopyOnWriteArrayList<>();
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final AtomicReference<Map<NodeName, Instant>> deaths = new AtomicReference<>(Map.of());
-    private final List<HttpServer> echoes = new ArrayList<>();
+    private final List<PlainHttpServer> echoes = new ArrayList<>();
     private CloudflareStandIn api;
     private DnsRecordsStage records;
 
@@ -75,7 +74,7 @@ class DnsRecordsStageTest {
     void stop() {
         records.close();
         api.close();
-        echoes.forEach(echo -> echo.stop(0));
+        echoes.forEach(echo -> echo.close());
         vertx.close();
     }
 
@@ -158,16 +157,14 @@ class DnsRecordsStageTest {
     }
 
     private URI echo(AtomicReference<String> response) throws Exception {
-        HttpServer echo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
-        echo.createContext("/", exchange -> {
+        PlainHttpServer echo = new PlainHttpServer(exchange -> {
             byte[] body = response.get().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
-        echo.start();
         echoes.add(echo);
-        return URI.create("http://127.0.0.1:" + echo.getAddress().getPort() + "/");
+        return URI.create("http://127.0.0.1:" + echo.port() + "/");
     }
 
     @Test

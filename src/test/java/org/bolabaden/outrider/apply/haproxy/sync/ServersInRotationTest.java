@@ -3,9 +3,6 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually;
 
-import com.sun.net.httpserver.HttpServer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +20,7 @@ import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,12 +94,9 @@ class ServersInRotationTest {
     @Test
     void whoAsksForNoNewSessionsGetsNone() throws Exception {
         AtomicInteger status = new AtomicInteger(200);
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(status.get(), -1);
-            exchange.close();
+        PlainHttpServer server = new PlainHttpServer(exchange -> {
+            PlainHttpServer.respond(exchange, status.get(), "");
         });
-        server.start();
         try {
             run(
                     HaproxyVersion.V2_6,
@@ -109,8 +104,7 @@ class ServersInRotationTest {
                     "option httpchk",
                     "http-check disable-on-404",
                     "timeout check 5s",
-                    "server a:1 127.0.0.1:%d check inter 50ms"
-                            .formatted(server.getAddress().getPort()),
+                    "server a:1 127.0.0.1:%d check inter 50ms".formatted(server.port()),
                     "server b:2 127.0.0.1:2");
             eventually(() -> assertThat(haproxy.read().serverStats().get(new ServerRef("site", "a:1")))
                     .returns("L7OK", ProxyStats::checkStatus));
@@ -120,7 +114,7 @@ class ServersInRotationTest {
             eventually(() -> assertThat(serving(TWO)).containsExactly("b:2"));
             assertThat(out(TWO, 0).orElseThrow()).returns("stopping", BackendsReceivingTraffic.Out::state);
         } finally {
-            server.stop(0);
+            server.close();
         }
     }
 

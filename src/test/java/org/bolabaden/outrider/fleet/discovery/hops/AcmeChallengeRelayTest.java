@@ -3,11 +3,8 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +15,7 @@ import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.fleet.traefik.AcmeChallengeRelayRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
@@ -46,16 +44,14 @@ class AcmeChallengeRelayTest {
     }
 
     /** An application that proves its own name, and has a page for any other path. */
-    private static HttpServer application() throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
+    private static PlainHttpServer application() throws IOException {
+        PlainHttpServer server = new PlainHttpServer(exchange -> {
             byte[] body = (exchange.getRequestURI().getPath().endsWith(TOKEN) ? PROOF : "for the office alone")
                     .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
-        server.start();
         return server;
     }
 
@@ -63,7 +59,7 @@ class AcmeChallengeRelayTest {
     void aProofOfAnyNodeIsHandedOnAndNothingElseAndWithoutOutriderTraefikAnswersItself(@TempDir Path directory)
             throws Exception {
         Vertx vertx = Vertx.vertx();
-        HttpServer other = application();
+        PlainHttpServer other = application();
         try (TraefikProcess traefik = TraefikProcess.traefik()
                 .options("web", "allowACMEByPass: true")
                 .settings(
@@ -74,10 +70,7 @@ class AcmeChallengeRelayTest {
                 // Its usual port is taken, and one node is dead.
                 int port = relay.open(
                         new Endpoint("127.0.0.1", traefik.port("web") - 10),
-                        Stream.of(
-                                        FreePorts.next(),
-                                        traefik.port("web"),
-                                        other.getAddress().getPort())
+                        Stream.of(FreePorts.next(), traefik.port("web"), other.port())
                                 .map(edge -> URI.create("http://127.0.0.1:" + edge))
                                 .toList());
                 StartedFiles.WRITER.keep(
@@ -93,7 +86,7 @@ class AcmeChallengeRelayTest {
             assertThat(traefik.logged("error"))
                     .anyMatch(line -> line.contains("Cannot retrieve the ACME challenge") && line.contains(own));
         } finally {
-            other.stop(0);
+            other.close();
             vertx.close();
         }
     }

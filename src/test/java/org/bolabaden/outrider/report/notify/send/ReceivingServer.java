@@ -3,23 +3,18 @@ package org.bolabaden.outrider.report.notify.send;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import org.bolabaden.outrider.support.http.PlainHttpServer;
 
 /** A receiver over HTTP: keeps what it is sent, and answers as it is told to. */
 public final class ReceivingServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final HttpServer server;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final PlainHttpServer server;
     private final List<Posted> posted = new CopyOnWriteArrayList<>();
     private volatile Answer response = new Answer(200, Map.of(), "ok");
     private volatile boolean hangs;
@@ -45,14 +40,7 @@ public final class ReceivingServer implements AutoCloseable {
 
     /** Listens on a free port of the loopback address. */
     public ReceivingServer() {
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        }
-        server.createContext("/", this::handle);
-        server.setExecutor(threads);
-        server.start();
+        server = new PlainHttpServer(this::handle);
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -88,12 +76,11 @@ public final class ReceivingServer implements AutoCloseable {
 
     /** A URL of it. */
     public String url(String path) {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+        return "http://127.0.0.1:" + server.port() + path;
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }
