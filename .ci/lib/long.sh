@@ -24,8 +24,8 @@ classes_of() { # PART
 # Prints the steps of a part, one in a line. A part that takes hours has a step for each class.
 steps_of() { # PART
     case $1 in
-        # These three classes take all pages and releases only here.
-        stories) echo "$(classes_of stories),HowToPagesIT,UpgradeIT,ReleasedPeersIT" ;;
+        # HowToPagesIT takes all pages only here.
+        stories) echo "$(classes_of stories),HowToPagesIT" ;;
         damage) classes_of damage ;;
         docker) echo "$(classes_of docker),source" ;;
         *) echo "$1" ;;

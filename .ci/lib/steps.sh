@@ -62,7 +62,7 @@ test_scripts() {
 
 # Does all that only computes, and so keeps both processors busy. No test with a deadline may run meanwhile.
 compile_and_compute() {
-    begin released .ci/released --spanning
+    begin released .ci/released
     begin image build_image
     begin untimed unit_tests -Dgroups=untimed $NOT_LONG -Doutrider.test.processes=1 -Doutrider.test.compiler="$OPTIMISING"
     test_scripts

@@ -29,7 +29,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0  # the upgrade tests build earlier releases
+          fetch-depth: 0  # the upgrade tests build the last release
           persist-credentials: false
       - uses: graalvm/setup-graalvm@v1
         with:

@@ -26,7 +26,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0  # the upgrade tests build earlier releases
+          fetch-depth: 0  # the upgrade tests build the last release
           persist-credentials: false
       - uses: graalvm/setup-graalvm@v1
         with:
@@ -38,7 +38,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      # The libraries, the tools and the builds of earlier releases. The native executable differs for almost every commit.
+      # The libraries, the tools and the build of the last release. The native executable differs for almost every commit.
       - uses: actions/cache@v5
         with:
           path: |

@@ -6,14 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.released.ReleasedProgram;
 
-/** A round's Outrider, with its default settings. {@code -Doutrider.alone.release=COMMIT} runs an earlier release. */
+/** A round's Outrider, with its default settings. */
 final class DrawnOutrider implements AutoCloseable {
     final Sidecar sidecar;
     private final String[] options;
@@ -22,9 +20,6 @@ final class DrawnOutrider implements AutoCloseable {
 
     DrawnOutrider(Scenario scenario, Ports ports, HaproxyProcess haproxy, Path directory) {
         sidecar = new Sidecar(directory).watcher("");
-        Optional.ofNullable(System.getProperty("outrider.alone.release"))
-                .map(ReleasedProgram::command)
-                .ifPresent(sidecar::of);
         if (scenario.theme().file() == Theme.File.UNREADABLE) {
             sidecar.environment("OUTRIDER_HAPROXY_CONFIG", "/dev/null");
         }

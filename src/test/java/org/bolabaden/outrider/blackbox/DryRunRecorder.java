@@ -20,15 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 class DryRunRecorder {
-    private final String commit = System.getProperty("outrider.record-release", "");
-    private final Path record = Released.release(commit).resolve("dry-run");
+    private final Path record = Released.release(ReleasedProgram.COMMIT).resolve("dry-run");
 
     @Test
     void record(@TempDir Path directory) throws IOException {
         Path state = directory.resolve("state");
         try (WitnessedFarm farm = new WitnessedFarm();
                 Sidecar sidecar = new Sidecar(directory.resolve("none"))) {
-            sidecar.of(ReleasedProgram.command(commit))
+            sidecar.of(ReleasedProgram.command())
                     .environment("OUTRIDER_API_LISTEN", "127.0.0.1:" + sidecar.port())
                     .environment("OUTRIDER_STATE_DIR", state.toString())
                     .start("--haproxy", farm.haproxy.socket(), "--observe");

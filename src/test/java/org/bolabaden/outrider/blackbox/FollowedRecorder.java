@@ -20,13 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
  * release's state and HAProxy's for {@link ReleasedFollowedIT}, and is run by hand, once for each release.
  */
 class FollowedRecorder {
-    private final String commit = System.getProperty("outrider.record-release", "");
-    private final Path record = Released.release(commit).resolve("followed");
+    private final Path record = Released.release(ReleasedProgram.COMMIT).resolve("followed");
 
     @Test
     void record(@TempDir Path directory) throws IOException {
         try (RecordedPool pool = new RecordedPool(directory)) {
-            pool.sidecar.of(ReleasedProgram.command(commit));
+            pool.sidecar.of(ReleasedProgram.command());
             pool.follow();
             FollowedFarm.awaitStatuses(pool.sidecar, "web", "up", "up", "up", "up", "up");
 

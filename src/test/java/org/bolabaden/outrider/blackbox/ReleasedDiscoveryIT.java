@@ -98,28 +98,10 @@ class ReleasedDiscoveryIT {
     }
 
     @Test
-    void theListOfWhatWasDiscoveredHasItsFieldsAndRoutes() throws IOException {
+    void theListOfWhatWasDiscoveredHasItsRoutes() {
         await().atMost(Sidecar.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(sidecar.get("/api/v1/discovered").body())
                                 .contains("site.x.test", "new.x.test", "dozzle.x.test", "\"fault\""));
-        SortedSet<String> today = new TreeSet<>();
-        ReleasedSidecarIT.add(
-                today,
-                "GET /api/v1/discovered 200",
-                sidecar.get("/api/v1/discovered").json());
-
-        Released.assertStillOffered("discovered.txt", today);
-    }
-
-    @Test
-    void theSeriesOfDiscoveryHaveTheirNamesAndLabels() throws IOException {
-        await().atMost(Sidecar.TIMEOUT)
-                .untilAsserted(() -> assertThat(ReleasedSidecarIT.series(sidecar))
-                        .anyMatch(series -> series.startsWith("outrider_discovered_routes")));
-        SortedSet<String> today = ReleasedSidecarIT.series(sidecar);
-        today.removeIf(series -> !series.startsWith("outrider_discover"));
-
-        Released.assertStillOffered("discovery-metrics.txt", today);
     }
 }

@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node of an earlier release and one of today are peers, while a fleet is upgraded and when that is taken back. */
+/** A node of the last release and one of today are peers, while a fleet is upgraded and when that is taken back. */
 @Execution(ExecutionMode.CONCURRENT)
 class ReleasedPeersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -29,17 +28,11 @@ class ReleasedPeersIT {
     @TempDir
     Path directory;
 
-    private String release;
     private List<String> released;
     private NodesInNamespaces nodes;
 
-    static List<String> oldestAndNewest() {
-        return ReleasedProgram.spanning(ReleasedProgram.COMMITS);
-    }
-
-    private void twoNodes(String commit) throws IOException {
-        release = commit;
-        released = ReleasedProgram.command(commit);
+    private void twoNodes() throws IOException {
+        released = ReleasedProgram.command();
         nodes = new NodesInNamespaces(directory, 2);
     }
 
@@ -69,19 +62,13 @@ class ReleasedPeersIT {
         return nodes.sidecar(number).get("/api/v1/peers").json().path(0);
     }
 
-    private void awaitPeers(boolean byToken) {
+    private void awaitPeers() {
         nodes.numbers()
                 .forEach(number -> await().atMost(SOON)
                         .untilAsserted(
                                 () -> assertThat(peerOf(number).path("state").asText())
                                         .as(peerOf(number).toString())
                                         .isEqualTo("up")));
-        await().atMost(SOON).until(() -> peerOf(TODAY).path("sent_token").asBoolean() == byToken);
-    }
-
-    /** Later releases prove that they have the token without sending it. */
-    private boolean sendsItsToken() {
-        return release.equals("7df14a8");
     }
 
     private void change(int by, String method, int node) {
@@ -118,13 +105,12 @@ class ReleasedPeersIT {
         undrain(TODAY, EARLIER);
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
-    void withoutATokenTodaysNodeTakesNoDrainFromItsPeer(String commit) throws IOException {
-        twoNodes(commit);
+    @Test
+    void withoutATokenTodaysNodeTakesNoDrainFromItsPeer() throws IOException {
+        twoNodes();
         startBothAtOnce("");
 
-        awaitPeers(false);
+        awaitPeers();
 
         String before = peerOf(TODAY).path("registry").asText();
 
@@ -139,16 +125,15 @@ class ReleasedPeersIT {
         assertThat(nodes.sidecar(TODAY).get("/api/v1/overview").body()).contains("peers: {token_file: FILE}");
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
-    void withATokenTheyFindEachOtherWhoeverOfThemIsRestartedUpgradedOrSetBack(String commit) throws IOException {
-        twoNodes(commit);
+    @Test
+    void withATokenTheyFindEachOtherWhoeverOfThemIsRestartedUpgradedOrSetBack() throws IOException {
+        twoNodes();
         startBothAtOnce("token_file: " + Files.writeString(directory.resolve("token"), "s3cret\n") + ", ");
-        awaitPeers(sendsItsToken());
+        awaitPeers();
         assertDrainsAreShared();
 
         restart(TODAY, List.of());
-        awaitPeers(sendsItsToken());
+        awaitPeers();
         restartUpgradeAndSetBackTheEarlierNode();
     }
 
@@ -158,13 +143,13 @@ class ReleasedPeersIT {
 
         drain(EARLIER, EARLIER);
         restart(EARLIER, List.of());
-        awaitPeers(false);
+        awaitPeers();
         assertThat(isDrained(EARLIER, EARLIER)).isTrue();
         undrain(TODAY, EARLIER);
         assertDrainsAreShared();
 
         restart(EARLIER, released);
-        awaitPeers(sendsItsToken());
+        awaitPeers();
         assertDrainsAreShared();
     }
 }

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.deployment;
 
 import java.nio.file.Path;
 import org.bolabaden.outrider.released.Released;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,9 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EditionsRecorder {
     @Test
     void record(@TempDir Path root) {
-        Path record = Released.release(System.getProperty("outrider.record-release", ""))
-                .resolve("apply")
-                .toAbsolutePath();
+        Path record = Released.release(ReleasedProgram.COMMIT).resolve("apply").toAbsolutePath();
 
         NodeEditions.installedIn(root).run("""
                 cat >$ETC/traefik/dynamic/login.yaml <<'END'

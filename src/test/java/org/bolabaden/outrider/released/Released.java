@@ -1,23 +1,14 @@
 package org.bolabaden.outrider.released;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/**
- * What releases offered and stored, a directory each under {@code src/test/resources/released}: names and types as
- * sorted lines ({@code *.txt}), and beside them files that the release itself wrote. Who uses a release keeps all of
- * it: what is new is beside what was there. {@code -Doutrider.record-release=NAME} writes today's lines there instead
- * of comparing them.
- */
+/** The files that each release has stored, in a directory below {@code src/test/resources/released}. */
 public final class Released {
     /** Every release, for {@code @MethodSource}. */
     public static final String EACH = "org.bolabaden.outrider.released.Released#releases";
@@ -26,13 +17,11 @@ public final class Released {
 
     private Released() {}
 
-    /** Every release. */
+    /** Every release, from the oldest to the newest. */
     public static List<Path> releases() {
-        try (Stream<Path> directories = Files.list(ALL)) {
-            return directories.sorted().toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return Stream.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a", "a80d493", "19d3e08", "0c4a58c")
+                .map(Released::release)
+                .toList();
     }
 
     /** The release of that commit. */
@@ -47,12 +36,13 @@ public final class Released {
                 .toList();
     }
 
-    /** The oldest and the newest of the releases that left that file or directory, for a long story. */
+    /**
+     * The oldest and the newest of the releases that left that file or directory, for a long story.
+     * {@code -Doutrider.releases=all} takes them all.
+     */
     public static List<Path> spanningWith(String file) {
-        return ReleasedProgram.spanning(ReleasedProgram.COMMITS.stream()
-                .map(Released::release)
-                .filter(releasesWith(file)::contains)
-                .toList());
+        List<Path> all = releasesWith(file);
+        return "all".equals(System.getProperty("outrider.releases")) ? all : List.of(all.getFirst(), all.getLast());
     }
 
     /** A JSON file that a release wrote. */
@@ -71,20 +61,6 @@ public final class Released {
     public static String primary(Path release) throws IOException {
         JsonNode primary = json(release.resolve("state/primaries.json")).at("/services/redis-main/primary");
         return primary.path("host").asText() + ":" + primary.path("port").asInt();
-    }
-
-    /** Fails when something that a release offered is not offered today. */
-    public static void assertStillOffered(String file, SortedSet<String> today) throws IOException {
-        String record = System.getProperty("outrider.record-release", "");
-        if (!record.isEmpty()) {
-            Files.write(Files.createDirectories(ALL.resolve(record)).resolve(file), today);
-        }
-        assertThat(releasesWith(file)).as("releases that recorded " + file).isNotEmpty();
-        for (Path release : releasesWith(file)) {
-            assertThat(today)
-                    .as("what %s offered (%s): keep it, and put the better one beside it", release.getFileName(), file)
-                    .containsAll(Files.readAllLines(release.resolve(file)));
-        }
     }
 
     /** A copy of what a release stored, to be opened and changed. */

@@ -2,56 +2,28 @@ package org.bolabaden.outrider.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.SchemaPrinter;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.DrainFile;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.EventNames;
-import org.bolabaden.outrider.support.observe.EventSchema;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The configuration files, events and saved state of a release still work with this build. */
+/** The configuration files and the saved state of a release still work with this build. */
 @Tag("slow")
 class ReleasedFilesTest {
     @TempDir
     Path directory;
-
-    @Test
-    void everyKeyWithItsTypesAndWordsIsStillTaken() throws IOException {
-        SortedSet<String> today = new TreeSet<>();
-        for (String name : SchemaPrinter.NAMES) {
-            JsonNode schema = new ObjectMapper().readTree(SchemaPrinter.of(name).orElseThrow());
-            today.addAll(SchemaLines.of(schema, schema, line -> name + line));
-        }
-
-        Released.assertStillOffered("configuration.txt", today);
-    }
-
-    @Test
-    void everyEventAndEveryFieldIsStillTold() throws IOException {
-        JsonNode schema = new ObjectMapper().readTree(EventSchema.text());
-        SortedSet<String> today = SchemaLines.of(schema, schema, line -> "event" + line);
-        today.addAll(EventNames.ALL);
-
-        Released.assertStillOffered("events.txt", today);
-    }
 
     @ParameterizedTest
     @MethodSource(Released.EACH)

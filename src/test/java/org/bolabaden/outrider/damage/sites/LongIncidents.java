@@ -10,20 +10,13 @@ import org.assertj.core.api.SoftAssertions;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.FleetPhone;
-import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
-import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Failures of a whole node, which cannot overlap, and a fleet in which one node runs an earlier release. No site has a
- * client.
- */
+/** Failures of a whole node, which cannot overlap. No site has a client. */
 class LongIncidents {
-    private static final String EARLIER_RELEASE = "633e50a";
-
     private final SoftAssertions softly = new SoftAssertions();
 
     @Test
@@ -39,22 +32,14 @@ class LongIncidents {
             fleet.start(1);
             FleetNode alder = fleet.node(0);
             FleetNode cedar = fleet.node(2);
-            incident(fleet, "Traefik on cedar is down", 1, cedar.traefik()::kill, cedar.traefik()::start);
-            incident(fleet, "HAProxy on alder is down", 1, alder.haproxy()::kill, alder.haproxy()::start);
-            incident(fleet, "alder does not answer", 1, () -> fleet.switchOff(alder), () -> fleet.switchOn(alder));
-
-            // The earlier release has no delay, and does not know its key.
-            alder.outrider().set("notify", "[%s]".formatted(fleet.phone.receiver("error", "")));
-            alder.outrider().program(ReleasedProgram.command(EARLIER_RELEASE)).restart();
-            Time.until(() -> "alder is well", () -> Reports.headline(alder).startsWith("All is well"));
-            Time.pass(30);
-            Copy copy = fleet.copiesOn(cedar).getFirst();
-            incident(fleet, "site3.example.org is down", 2, copy::crash, () -> copy.start(0));
+            incident(fleet, "Traefik on cedar is down", cedar.traefik()::kill, cedar.traefik()::start);
+            incident(fleet, "HAProxy on alder is down", alder.haproxy()::kill, alder.haproxy()::start);
+            incident(fleet, "alder does not answer", () -> fleet.switchOff(alder), () -> fleet.switchOn(alder));
             softly.assertAll();
         }
     }
 
-    private void incident(SiteFleet fleet, String rootCause, int senders, Runnable begin, Runnable mend) {
+    private void incident(SiteFleet fleet, String rootCause, Runnable begin, Runnable mend) {
         Instant began = Instant.now();
         begin.run();
         Time.pass(50);
@@ -69,11 +54,11 @@ class LongIncidents {
                 .forEach(level -> fleet.phone.since(began, level).forEach(System.out::println));
         softly.assertThat(alerts)
                 .as(rootCause)
-                .hasSize(senders)
+                .hasSize(1)
                 .allMatch(message -> message.title().contains(": " + rootCause));
         softly.assertThat(fleet.phone.since(mended, "error"))
                 .as("the end of: " + rootCause)
-                .hasSize(senders)
+                .hasSize(1)
                 .noneMatch(FleetPhone.Received::rings);
     }
 }

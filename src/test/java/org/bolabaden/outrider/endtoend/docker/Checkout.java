@@ -2,6 +2,7 @@ package org.bolabaden.outrider.endtoend.docker;
 
 import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.released.ReleasedProgram;
 
 /** A clone of the last commit that all hosts see. It has the build under test, so that no host has to make one. */
 record Checkout(Path directory, DockerHosts hosts) {
@@ -14,16 +15,16 @@ record Checkout(Path directory, DockerHosts hosts) {
     }
 
     /**
-     * Goes back to a release, with its JVM build. The Dockerfiles stay today's, whose packages the hosts have without a
+     * Goes back to the last release, with its JVM build. The Dockerfiles stay today's, whose packages the hosts have without a
      * network.
      */
-    void goBackTo(String release) {
+    void goBackToTheRelease() {
         hosts.expectOtherReleases();
-        Debian.succeed(900, ".ci/released", release);
+        Debian.succeed(900, ".ci/released");
         git("rm", "-qr", ".");
-        git("checkout", "-q", release, "--", ".");
+        git("checkout", "-q", ReleasedProgram.COMMIT, "--", ".");
         git("checkout", "-q", "HEAD", "--", "src/main/docker");
-        give(Debian.cache().resolve("released").resolve(release).resolve("quarkus-app"));
+        give(Debian.cache().resolve("released").resolve(ReleasedProgram.COMMIT).resolve("quarkus-app"));
     }
 
     /** Gives the host's images the tags that this checkout pins. */

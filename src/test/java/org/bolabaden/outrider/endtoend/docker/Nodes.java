@@ -16,7 +16,6 @@ import org.bolabaden.outrider.acceptance.LoadRequests;
 import org.bolabaden.outrider.acceptance.Report;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.apply.dns.update.CloudflareStandIn;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.ManualSection;
 
@@ -108,33 +107,6 @@ final class Nodes implements Cluster, AutoCloseable {
     String add(DockerHost host) throws IOException {
         String command = ManualSection.ADD_A_HOST.steps().getFirst().replace("10.8.0.2", host.address());
         return reader.type(nodes.getFirst(), command + " 2>&1");
-    }
-
-    /**
-     * Sets all three up by the scripts and the program of that release, whose Traefik orders certificates at
-     * Cloudflare.
-     */
-    List<DockerHost> installRelease(String commit) {
-        checkout.goBackTo(commit);
-        while (nodes.size() < COUNT) {
-            DockerHost host = another();
-            checkout.nameImages(host);
-            host.sh("""
-                    cd %s
-                    sed 's/^NODE=.*/NODE=%s/; s/^NODE_ADDRESS=.*/NODE_ADDRESS=%s/; s/^#NODES=/NODES=/; s/^PROFILES=.*/PROFILES="edge redis"/' \\
-                        helm-free-deploy/node.env.example >/etc/bolabaden/node.env
-                    OUTRIDER_BUILD=jvm CF_DNS_API_TOKEN=%s PEERS_TOKEN=the-token-of-all-three-nodes REDIS_PASSWORD=of-redis helm-free-deploy/bootstrap.sh
-                    echo 'http: {%s: {check: {path: /}, backends: ["node1.example.org:8080", "node2.example.org:8080"]}}' >>/etc/bolabaden/services.yaml
-                    """.formatted(
-                    checkout(), nodes.getLast().name(), nodes.getLast().address(), CloudflareStandIn.TOKEN, SITE));
-        }
-        nodes.subList(0, 2).forEach(this::serveTheSite);
-        return List.copyOf(nodes);
-    }
-
-    /** Updates the checkout to the commit under test. */
-    void pull() {
-        checkout.pull();
     }
 
     /** Starts the manual's container there. */

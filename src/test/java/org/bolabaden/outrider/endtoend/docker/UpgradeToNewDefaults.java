@@ -35,7 +35,7 @@ class UpgradeToNewDefaults {
     @BeforeAll
     static void aFleetOfTheRelease() throws IOException {
         nodes = new TwoNodes();
-        nodes.checkout.goBackTo("0c4a58c");
+        nodes.checkout.goBackToTheRelease();
         nodes.install("--build jvm");
         notes = new WrittenSite(nodes, "notes");
         photos = new WrittenSite(nodes, "photos");

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Before an upgrade, this build lists the services of a running release that its defaults would change. */
 class ChangedDefaultsIT {
-    private static final String RELEASE = "0c4a58c";
     private static final String POOL = "outrider.copies=pool";
 
     private static Fleet fleet;
@@ -38,7 +37,7 @@ class ChangedDefaultsIT {
         alder = fleet.node(1);
         birch = fleet.node(2);
         for (FleetNode node : fleet.nodes()) {
-            node.outrider().program(ReleasedProgram.command(RELEASE));
+            node.outrider().program(ReleasedProgram.command());
             node.installed().registry().change(registry -> registry.setAll(YamlFile.parse("""
                     http:
                       viewer.example.org: {backends: ['alder:9000']}
@@ -146,7 +145,7 @@ class ChangedDefaultsIT {
 
     private static String typed(String... arguments) {
         var ended = alder.outrider().program(Artefact.command()).run(arguments);
-        alder.outrider().program(ReleasedProgram.command(RELEASE));
+        alder.outrider().program(ReleasedProgram.command());
         assertThat(ended.exit()).as(ended.text()).isZero();
         return ended.text().replaceAll("(?m)^WARNING: .*(Unsafe|netty).*\n", "");
     }

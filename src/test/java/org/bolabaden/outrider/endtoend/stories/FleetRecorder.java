@@ -51,8 +51,7 @@ class FleetRecorder {
                 backends: ['alder:%1$d']
             """.formatted(EchoApplication.PORT, AuthServer.PORT);
 
-    private final String commit = System.getProperty("outrider.record-release", "");
-    private final Path record = Released.release(commit).resolve("fleet");
+    private final Path record = Released.release(ReleasedProgram.COMMIT).resolve("fleet");
     private Fleet fleet;
 
     @Test
@@ -109,7 +108,7 @@ class FleetRecorder {
             node.outrider()
                     .mounting("--bind " + resolver + " /etc/resolv.conf && mount --bind " + hosts + " /etc/hosts");
             node.outrider()
-                    .program(ReleasedProgram.command(commit))
+                    .program(ReleasedProgram.command())
                     .set("source", "services.yaml")
                     .set(
                             "certificates",

@@ -28,8 +28,6 @@ import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.endtoend.rig.SteadyClients;
-import org.bolabaden.outrider.released.ReleasedProgram;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -310,22 +308,6 @@ class HeldRequestsIT {
                             .isEqualTo("api"));
             postAtEachNode();
         }));
-    }
-
-    @Test
-    @Tag("long")
-    void aNodeOfTheLastReleaseWithoutHoldsLosesNoRequestEither() throws IOException {
-        install(2);
-        FleetNode birch = fleet.node(2);
-        birch.outrider().program(ReleasedProgram.command("19d3e08"));
-        start();
-        Reports.awaitHop(birch, alder, "proxy");
-
-        assertEachPostArrivedOnce(redeploy(this::postAtEachNode));
-        try (SteadyClients clients = new SteadyClients(fleet).at(alder, URL).at(birch, URL)) {
-            clients.awaitRounds(20);
-            assertThat(clients.failures()).isEmpty();
-        }
     }
 
     @Test

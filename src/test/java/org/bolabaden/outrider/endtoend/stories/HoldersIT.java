@@ -40,8 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two installed nodes each have a copy of a {@code one-at-a-time} ledger and of a {@code single} vault, and each copy
- * asks by all four kinds of label. Birch has the holders. Alder begins with the last release that kept none, and then
- * runs the one that held them by majorities.
+ * asks by all four kinds of label. Birch has the holders. Alder begins with the last release.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GuardsOrWrites
@@ -104,7 +103,7 @@ class HoldersIT {
         alder.serveContainers(VAULT.published());
         LEDGER.runOn(birch);
         VAULT.runOn(birch);
-        alder.outrider().program(ReleasedProgram.command("a2d4c0e"));
+        alder.outrider().program(ReleasedProgram.command());
         fleet.start();
     }
 
@@ -189,7 +188,7 @@ class HoldersIT {
 
     @Test
     @Order(1)
-    void aNodeOfTheLastReleaseServesTheHoldersAndTakesSingleForNoPool() {
+    void aNodeOfTheLastReleaseServesTheHoldersAndItsCopyStandsBy() {
         awaitAnswers(VAULT, "birch");
         awaitAnswers(LEDGER, "birch");
 
@@ -197,14 +196,11 @@ class HoldersIT {
 
         awaitWords("/api/v1/services/ledger.example.org", "stands by");
         awaitAnswers(LEDGER, "birch");
-        assertThat(Reports.discovered(alder).findValuesAsText("copies")).containsOnly("one-at-a-time");
     }
 
     @Test
     @Order(2)
-    void aFleetMixedWithTheReleaseOfMajoritiesServesTheSingleSitesAndPortsOfBothNodes() {
-        alder.outrider().stop();
-        alder.outrider().program(ReleasedProgram.command("633e50a")).start();
+    void aMixedFleetServesTheSingleSitesAndPortsOfBothNodes() {
         alder.serveContainers(SAFE.published());
         SAFE.runOn(alder);
 

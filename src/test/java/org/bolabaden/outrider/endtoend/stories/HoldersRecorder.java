@@ -31,15 +31,14 @@ class HoldersRecorder {
     /** The certificate in the backup must outlast the tests that restore it. */
     private static final Duration VALIDITY = Duration.ofDays(25 * 365);
 
-    private final String commit = System.getProperty("outrider.record-release", "");
-    private final Path record = Released.release(commit).toAbsolutePath();
+    private final Path record = Released.release(ReleasedProgram.COMMIT).toAbsolutePath();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     @Test
     void record() throws IOException {
-        run("git", "diff", "--exit-code", "--stat", commit, "--", "helm-free-deploy");
+        run("git", "diff", "--exit-code", "--stat", ReleasedProgram.COMMIT, "--", "helm-free-deploy");
         try (Fleet fleet = new Fleet(directory, 4)) {
             install(fleet);
             ContestedFleet nodes = new ContestedFleet(fleet);
@@ -75,7 +74,7 @@ class HoldersRecorder {
                 Files.readString(pebble.roots()) + Files.readString(fleet.pki().ca()));
         fleet.nodes().forEach(node -> node.write("etc/resolv.conf", "nameserver " + PublicDns.ADDRESS + "\n"));
         fleet.install(new Installer().ordering(roots)).certify(fleet.certificate());
-        fleet.nodes().forEach(node -> node.outrider().program(ReleasedProgram.command(commit)));
+        fleet.nodes().forEach(node -> node.outrider().program(ReleasedProgram.command()));
     }
 
     private static void removeDouglas(ContestedFleet nodes) {
@@ -117,13 +116,21 @@ class HoldersRecorder {
         eventually(() -> assertThat(node.installed().path(InstalledNode.STATE + "/outrider/certificates/held"))
                 .isDirectoryContaining("glob:**www.example.net*"));
         Path backup = Files.createDirectories(record.resolve("backup"));
-        run("unshare", "--mount", "sh", "-ec", """
+        run(
+                "unshare",
+                "--mount",
+                "sh",
+                "-ec",
+                """
                 git -c core.autocrlf=false archive "$2" helm-free-deploy | tar -x -C "$0"
                 cp -a /etc/alternatives "$0/etc"
                 mount --bind "$0/var/lib" /var/lib
                 mount --bind "$0/etc" /etc
                 "$0/helm-free-deploy/backup.sh" "$1/node.tar.gz"
-                """, node.directory().toString(), backup.toString(), commit);
+                """,
+                node.directory().toString(),
+                backup.toString(),
+                ReleasedProgram.COMMIT);
         for (String route : new String[] {"certificates", "registry"}) {
             Files.writeString(
                     backup.resolve(route + ".json"),

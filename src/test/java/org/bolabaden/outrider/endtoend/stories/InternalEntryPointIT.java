@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class InternalEntryPointIT {
     /** Gives the node two entry points at each port, one at its private and one at its public address. */
-    static void split(FleetNode node) {
+    private static void split(FleetNode node) {
         String entryPoint = "%s: {address: '%s:%d', " + BothHops.TRUSTS_NODES + "}";
         node.traefik()
                 .entryPoints(

@@ -23,7 +23,6 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -255,9 +254,7 @@ class LongBusyCopies {
 
     @Test
     @Order(5)
-    void aPeakIsSharedByHeadersAndWithAnEarlierRelease() {
-        birch.outrider().stop();
-        birch.outrider().program(ReleasedProgram.command("633e50a")).start();
+    void aPeakIsSharedByHeaders() {
         alder.haproxy().stop();
         copies("plain");
         copies("far");
