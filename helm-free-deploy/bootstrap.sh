@@ -105,7 +105,6 @@ make_all() {
     make_files
     make_host_files
     make_guard
-    if ! writing || [ $START = no ]; then add_docker_address; fi
 }
 
 say_files() {
@@ -246,7 +245,6 @@ if [ $DRY = no ]; then
         look
         WRITE=yes make_guard
         load_guard
-        WRITE=yes add_docker_address
         rm -f "$(unfinished)"
         remember_loaded
         "$HERE/check-firewall.sh" "${SETTINGS[DOCKER_ADDRESS]}" "${SETTINGS[BOLABADEN_ETC]}" || warn "the firewall cannot be read"
@@ -256,10 +254,8 @@ if [ $DRY = no ]; then
     fi
 fi
 advise_on_registry
-advise_on_watcher
 advise_on_address
 if [ $DRY = no ]; then advise_on_options; fi
-if [ $DRY = no ]; then advise_on_traefik; fi
 if [ $START = yes ]; then advise_on_containers; fi
 if [ $DRY = no ] && [ $START = yes ]; then where_to_look; fi
 advise_on_own_traefik

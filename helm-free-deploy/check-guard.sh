@@ -1,5 +1,5 @@
 #!/bin/bash
-# Warns if this node lacks the firewall rules against forged client addresses, or if a saved copy of them breaks the host's firewall.
+# Warns if this node lacks the firewall rules against forged client addresses.
 # `outrider lint` runs this with `all`. `outrider status` runs it with `lost`, which names only rules that the node should have loaded.
 #
 #   check-guard.sh all|lost
@@ -22,5 +22,5 @@ if [ ! -r "$NODE_ENV" ]; then
     echo "warning: the firewall rules were not checked, because $NODE_ENV cannot be read; run this with sudo" >&2 && exit 1
 fi
 read_settings "$NODE_ENV"
-GAPS=$(unloadable_ruleset && guard_gaps "$1")
+GAPS=$(guard_gaps "$1")
 if [ -n "$GAPS" ]; then echo "warning: ${GAPS//$'\n'/$'\n'warning: }" >&2 && exit 1; fi

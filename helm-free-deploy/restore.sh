@@ -23,6 +23,7 @@ for part in messages settings files containers moving archive fleet/network; do
     . "$HERE/lib/$part.sh"
 done
 FILE='' DRY=no START=yes
+export RESTORES_BACKUP=yes
 
 while [ $# -gt 0 ]; do
     # shellcheck disable=SC2034 # lib/bundle.sh reads DOWNGRADE

@@ -68,8 +68,6 @@ remove_containers() {
 remove_files() {
     local file
     remove_state
-    # Earlier releases put this link into the checkout.
-    if [ "$(readlink "$HERE/.env")" = "$ETC/.env" ]; then rm "$HERE/.env"; fi
     remove_settings
     if [ "$(readlink "$COMMAND_LINK")" = "$COMMAND" ]; then rm "$COMMAND_LINK"; fi
     for file in "$SYSCTL_FILE" "$COMMAND"; do

@@ -39,8 +39,6 @@ hand_over() { # DIRECTORY ARGUMENT...
     local scripts=${1%/}/helm-free-deploy
     if [ ! -e "$scripts/upgrade.sh" ]; then scripts=${1%/}; fi
     [ -e "$scripts/upgrade.sh" ] || die "'$1' has no helm-free-deploy/upgrade.sh, expected a checkout or an unpacked release"
-    [ -e "$scripts/lib/fleet/upgrade.sh" ] ||
-        die "nothing was changed: $1 is a downgrade to scripts that take one node at a time. To go on, run on each node: sudo $scripts/upgrade.sh"
     exec bash "$scripts/upgrade.sh" "${@:2}"
 }
 

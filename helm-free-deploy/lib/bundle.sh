@@ -57,7 +57,30 @@ refuse_downgrade() { # NODE ITS VERSION NEW VERSION
     say "$fact"
 }
 
-check_version() { refuse_downgrade "${SETTINGS[NODE]}" "$(version_of "$ROOT$BUNDLE")" "$(version_of "$HERE")"; }
+# The oldest release from which these scripts upgrade a node.
+UPGRADES_FROM=0.7.0
+
+# Runs on any node. Prints the version of its own scripts. A node up to 0.2.0 has none, and no compose.hosts.yaml either.
+installed_version() { # BOLABADEN_ETC DIRECTORY OF THE SCRIPTS
+    if [ ! -e "$2/compose.yaml" ] && [ ! -e "$1/compose.hosts.yaml" ] && grep -qs 'made by bootstrap\.sh' "$1/traefik/traefik.yml"; then
+        echo 0.2.0
+    fi
+    version_of "$2"
+}
+
+refuse_outdated() { # NODE ITS VERSION
+    if is_older "$2" $UPGRADES_FROM; then
+        die "nothing was changed: $1 has a release before $UPGRADES_FROM, so upgrade to $UPGRADES_FROM first, by that release's upgrade.sh"
+    fi
+}
+
+# restore.sh sets RESTORES_BACKUP, because it takes a backup of any release, whatever scripts the host still has.
+check_version() {
+    local version
+    version=$(installed_version "$ROOT${SETTINGS[BOLABADEN_ETC]}" "$ROOT$BUNDLE")
+    if [ "${RESTORES_BACKUP:-no}" = no ]; then refuse_outdated "${SETTINGS[NODE]}" "$version"; fi
+    refuse_downgrade "${SETTINGS[NODE]}" "$version" "$(version_of "$HERE")"
+}
 
 # Prints the parts of BESIDE_SCRIPTS that are there. The files for another host (--root) get the scripts alone.
 sources_beside() { # DIRECTORY

@@ -34,8 +34,7 @@ remove_compose_draft() { rm -f "$COMPOSE_ENV" "$COMPOSE_ENV.yaml"; }
 
 # Prints the .env file for docker compose. The .env in the node's copy of the scripts is a link to that file.
 compose_env() { # FILE OF compose_hosts
-    local key file files=compose.yaml:$1 profiles=${SETTINGS[PROFILES]// /,}
-    while IFS= read -r file; do files+=:$file; done < <(stray_overrides)
+    local key files=compose.yaml:$1 profiles=${SETTINGS[PROFILES]// /,}
     if [ -e "$(own_override)" ]; then files+=:$(own_override); fi
     echo "# For docker compose, made by bootstrap.sh of node.env: change that one, and run bootstrap.sh."
     if discovers && has_profile edge; then profiles+=,discovery; fi
@@ -95,21 +94,6 @@ seen() { # CONTAINER FIELD
 
 running_here() { # SERVICE
     [ "$(seen "$(container_of "$1")" 3)" = running ]
-}
-
-has_older_traefik() { awk '$2 == "traefik" && $5 ~ /:v?3\.([0-6]([.@]|$)|7\.([0-9]|1[01])(@|$))/ { found = 1 } END { exit !found }' <<<"$SEEN"; }
-
-# Traefik before 3.7.12 does not start with aliasHeadersStrategy. An upgrade that fails leaves the old container, which must still be
-# able to restart, so the key is written only once that container is gone.
-for_present_traefik() {
-    if has_older_traefik; then sed '/^ *http: {aliasHeadersStrategy: delete}/d; s/{aliasHeadersStrategy: delete, /{/'; else cat; fi
-}
-
-advise_on_traefik() {
-    if has_profile edge && ! yaml_has "$ROOT${SETTINGS[BOLABADEN_ETC]}/traefik/traefik.yml" 'aliasHeadersStrategy: '; then
-        warn "Traefik passes on headers such as Remote_User, which applications read as Remote-User:" \
-            "run this again once Traefik is 3.7.12 or newer"
-    fi
 }
 
 property() { # CONTAINER FORMAT

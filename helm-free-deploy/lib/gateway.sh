@@ -21,28 +21,3 @@ tcp_bind() {
     own=\"$(before_port "${SETTINGS[NODE_ADDRESS]}")\"
     if has_docker_address; then echo "[$own, \"${SETTINGS[DOCKER_ADDRESS]}\"]"; else echo "$own"; fi
 }
-
-# Prints the ports of tcp services at which another program listens at Docker's address.
-held_at_docker_address() {
-    local rendered=${SETTINGS[BOLABADEN_ETC]}/haproxy/conf.d/outrider.cfg
-    if [ -n "$ROOT" ] || [ ! -r "$rendered" ] || ! command -v ss >/dev/null; then return; fi
-    ss -Hltn src "${SETTINGS[DOCKER_ADDRESS]}" | awk -v own="$(before_port "${SETTINGS[NODE_ADDRESS]}"):" '
-        FILENAME != "-" { if ($1 == "bind" && index($2, own) == 1) bound[substr($2, length(own) + 1)] = 1; next }
-        { sub(/.*:/, "", $4) }
-        $4 in bound { print $4 }' "$rendered" -
-}
-
-# Adds Docker's address to a watcher.yaml whose tcp_bind is still as an earlier bootstrap.sh wrote it. An earlier Outrider does not start
-# with a list there, so call this with WRITE=yes only after it has been replaced.
-add_docker_address() {
-    local file=${SETTINGS[BOLABADEN_ETC]}/watcher.yaml line held
-    line="  tcp_bind: \"$(before_port "${SETTINGS[NODE_ADDRESS]}")\""
-    if ! has_docker_address || ! grep -qsxF -- "$line" "$ROOT$file"; then return; fi
-    held=$(held_at_docker_address)
-    if [ -z "$held" ]; then
-        awk -v old="$line" -v new="  tcp_bind: $(tcp_bind)" '{ print $0 == old ? new : $0 }' "$ROOT$file" | put 0644 0:0 "$file"
-    elif ! writing; then
-        warn "containers do not reach the tcp services by host-gateway, because another program listens at" \
-            "${SETTINGS[DOCKER_ADDRESS]}, port $(words "$held"). Move that program, and run this again"
-    fi
-}

@@ -197,22 +197,8 @@ guard_gaps() { # all|lost
     fi
 }
 
-# Prints the fault of a ruleset that nftables 1.0.6 has saved with the rules of 0.6.0 in it.
-unloadable_ruleset() {
-    local file
-    for file in $(saved_copies_of_guard); do
-        if grep -q 'proto-dst .*\[invalid type\]' "$file"; then
-            echo "this host boots without its firewall, because nft cannot load an earlier release's rules in $file." \
-                "Delete the table $GUARD_TABLE from that file, and check it with: sudo nft -c -f $file"
-            return
-        fi
-    done
-}
-
 advise_on_guard() {
     local gap
-    gap=$(unloadable_ruleset)
-    if [ -n "$gap" ]; then warn "$gap"; fi
     gap=$(guard_gaps "$(if [ -e "$(guard_file)" ]; then echo all; else echo lost; fi)")
     if [ -n "$gap" ]; then warn "$gap"; fi
     if touched "$UNITS/$GUARD_UNIT" && ! has_systemd; then

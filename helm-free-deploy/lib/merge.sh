@@ -23,18 +23,6 @@ unfold_nodes() {
 # Prints what the traefik.yml on standard input means to Traefik, or would mean with one more node.
 effective_settings() { awk -v mark="$NODE_MARK" -v also="${1:-}" -f "$HERE/lib/effective.awk"; } # [ADDRESS]
 
-# Prints the merge base for a node that has no stored copy: the version of the template, released or current, closest to the node's file.
-made_by_release() { # TEMPLATE FILE
-    local candidate best=$1 distance least
-    least=$(fill "$1" | for_discovery | { diff - "$2" || true; } | wc -l)
-    for candidate in "$HERE"/released/*/"$1"; do
-        if [ ! -e "$candidate" ]; then continue; fi
-        distance=$(fill "${candidate#"$HERE/"}" | { diff - "$2" || true; } | wc -l)
-        if [ "$distance" -lt "$least" ]; then best=${candidate#"$HERE/"} least=$distance; fi
-    done
-    fill "$best" | for_discovery
-}
-
 # Adds to each placeholder the key that it belongs to. Otherwise diff may take one list for another, and move the owner's addresses.
 name_lists() { awk '/^ *(proxyProtocol|forwardedHeaders):/ { key = $1 } /^ *@TRUSTED_NODES@$/ { $0 = $0 key } { print }'; }
 
@@ -49,7 +37,7 @@ merge_versions() { # DIRECTORY
     diff3 -m -E -L yours -L before -L new "$1/yours" "$1/made" "$1/next" >"$1/joined" || merge_neighbours "$1"
 }
 
-# Earlier releases wrote hard-stop-after into base.cfg. If the owner has changed or deleted that line, it leaves the merge base together with
+# A backup up to 0.4.0 has hard-stop-after in base.cfg. If the owner has changed or deleted that line, it leaves the merge base together with
 # its comment. The owner's version then counts as an addition, and does not conflict with the line's removal.
 without_owned_clock() { # FILE
     if grep -qE '^  hard-stop-after 30m[[:cntrl:]]?$' "$1"; then cat; else sed '/^  # What a long session may take/d; /^  hard-stop-after 30m$/d'; fi
@@ -70,7 +58,7 @@ put_merged() { # TEMPLATE PATH [FILTER OF THE RESULT]
     if [ ! -s "$file" ]; then
         cp "$work/new" "$work/merged"
     else
-        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi | without_owned_clock "$file" | name_lists >"$work/made"
+        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else fill "$1" | for_discovery; fi | without_owned_clock "$file" | name_lists >"$work/made"
         fold_nodes <"$file" | name_lists >"$work/yours"
         name_lists <"$work/new" >"$work/next"
         if ! merge_versions "$work"; then

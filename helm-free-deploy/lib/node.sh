@@ -7,7 +7,6 @@
 make_directories() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} name
     make_top_directories
-    if [ -z "$ROOT" ]; then move_overrides; fi
     make_own_copy
     # .env comes next, because it tells the next run that what follows is the node's.
     compose_env "$etc/compose.hosts.yaml" | put 0644 0:0 "$etc/.env"
@@ -134,7 +133,7 @@ make_files() {
     make_filter_files
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
     if writing; then record_entry_points "$ROOT$etc/traefik/traefik.yml"; fi
-    fill traefik/traefik.yml.in | for_discovery | for_present_traefik | for_orderer | for_entry_points |
+    fill traefik/traefik.yml.in | for_discovery | for_orderer | for_entry_points |
         put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml" with_shared_ports
     API_KEY=$(random) awk '{ sub(/@API_KEY@/, ENVIRON["API_KEY"]); print }' "$HERE/traefik/dynamic/bolabaden-api.yaml.in" |
         put_once 0640 0:65532 "$etc/traefik/dynamic/bolabaden-api.yaml"

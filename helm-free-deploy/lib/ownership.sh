@@ -40,8 +40,6 @@ foreign_settings() {
 foreign_state() {
     local etc=$ROOT${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} name
     if is_dedicated "$state" || is_marked "$ROOT$state/made/traefik.yml" || grep -qsxF "BOLABADEN_STATE=$state" "$etc/.env"; then return; fi
-    # The first release wrote no .env.
-    if [ ! -e "$etc/.env" ] && is_marked "$etc/traefik/traefik.yml" && [ -z "${GIVEN[BOLABADEN_STATE]:-}" ]; then return; fi
     for name in traefik made "${!USER_OF[@]}"; do
         if exists "$ROOT$state/$name"; then echo "$ROOT$state/$name"; fi
     done

@@ -77,7 +77,6 @@ tell_running_redis() {
     follow_protected_sentinels
     protect_upgraded_fleet
     follow_number_of_nodes
-    shorten_replica_lag
 }
 
 follow_number_of_nodes() {
@@ -144,17 +143,6 @@ forget_removed_sentinels() {
     while [ $SECONDS -lt $until ] && [ "$(sentinel_says num-other-sentinels) $(sentinel_says num-slaves)" != "$others $others" ]; do
         sleep 0.5
     done
-}
-
-# An older bootstrap.sh set min-replicas-max-lag to 10, so a primary that was cut off took writes for 10 s. Any other value was set by the
-# operator, and stays.
-shorten_replica_lag() {
-    local lag
-    lag=$(redis_cli redis 6380 config get min-replicas-max-lag | sed -n 2p | tr -d '\r') || return 0
-    if [ "$lag" != 10 ]; then return; fi
-    say "Redis now refuses writes when no replica has answered for 2 s; it was 10 s"
-    redis_sets redis 6380 config set min-replicas-max-lag 2
-    redis_sets redis 6380 config rewrite
 }
 
 # An older bootstrap.sh wrote a single node's REDIS_QUORUM and REDIS_PRIMARY into node.env. Warns if they do not fit the fleet.

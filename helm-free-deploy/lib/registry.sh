@@ -101,28 +101,13 @@ advise_on_registry() {
     sed 's/^/    /' <<<"$lines" >&2
 }
 
-# Prints the lines that watcher.yaml lacks if an older bootstrap.sh wrote it.
-advise_on_watcher() {
-    local etc=${SETTINGS[BOLABADEN_ETC]} lines=''
-    if [ ! -e "$ROOT$etc/watcher.yaml" ]; then return; fi
-    if ! is_beside && ! watcher_has passive_checks; then
-        lines="traefik: {passive_checks: true}       # a backend that refuses is passed over at once"
-    fi
-    if [ -e "$ROOT$etc/secrets/peers_token" ] && [ "$(node_count)" -gt 1 ] && ! watcher_has peers_token; then
-        lines+="${lines:+$'\n'}$PEERS_LINE       # on all nodes at once, with this node's file copied to them"
-    fi
-    if [ -z "$lines" ]; then return; fi
-    say "$ROOT$etc/watcher.yaml is not updated by the installer; consider adding:"
-    # shellcheck disable=SC2001
-    sed 's/^/    /' <<<"$lines"
-}
-
 # Warns of options that do not reach watcher.yaml, which keeps the values that it was first written with.
 advise_on_options() {
     local key watcher=$ROOT${SETTINGS[BOLABADEN_ETC]}/watcher.yaml keys=()
     if [ ! -e "$watcher" ]; then return; fi
     if outrider_orders; then keys+=(ACME_EMAIL ACME_CA); fi
     if keeps_record; then keys+=(DOMAIN PUBLIC_ADDRESS); fi
+    if has_docker_address; then keys+=(DOCKER_ADDRESS); fi
     for key in NODE "${keys[@]}"; do
         if [ -n "${GIVEN[$key]:-}" ] && ! yaml_has "$watcher" -F -- "${GIVEN[$key]}"; then
             warn "$watcher is not updated by the installer, and lacks ${GIVEN[$key]}: write it there too"

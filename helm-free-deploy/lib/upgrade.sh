@@ -119,9 +119,6 @@ upgrade_this_node() { # OPTION OF bootstrap.sh...
     refuse_affected
     take_out
     run "$HERE/bootstrap.sh --no-input" "$HERE/bootstrap.sh" --no-input "$@"
-    # bootstrap.sh may have moved compose.override.yaml.
-    remove_compose_draft
-    draft_compose_env
     if has_profile redis && [ "$DRY" = no ]; then await_replication; fi
     if [ -n "$DRAINED" ]; then
         run "outrider undrain $DRAINED" outrider_here undrain "$DRAINED"

@@ -21,7 +21,7 @@ describe_host() { # ADDRESS OF A NODE, FORMAT OF A BUILD, DIRECTORY OF THE SCRIP
     echo "ipv4=$(ipv4_addresses)"
     if grep -qsE '^(public: *true|dns:)' "$etc/watcher.yaml" && ! grep -qE '^public: *false' "$etc/watcher.yaml"; then echo public=yes; fi
     echo "build=$(docker inspect -f "$2" bolabaden-outrider-1 2>/dev/null)"
-    echo "version=$(version_of "$3")"
+    echo "version=$(installed_version "$etc" "$3")"
 }
 
 # What `describe_host` has said on the host that was last met.

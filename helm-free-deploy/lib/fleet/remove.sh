@@ -67,9 +67,6 @@ uninstall_there() { # NAME
     if [ ! -e "$(installed_etc)/node.env" ]; then
         if [ -e /etc/bolabaden/.brought ]; then
             (cd /etc/bolabaden && xargs -d '\n' rm -f -- <.brought && rm .brought)
-        elif [ -d /var/lib/bolabaden/bundle ] && [ ! -e /etc/bolabaden/watcher.yaml ]; then
-            # An earlier release kept no list.
-            rm -f /etc/bolabaden/secrets/{peers_token,redis_password,cf_api_token}
         fi
         rm -rf /var/lib/bolabaden/bundle{,.next,.incoming}
         echo "uninstall: this host has no /etc/bolabaden/node.env, so only what 'outrider node add' had brought is removed"

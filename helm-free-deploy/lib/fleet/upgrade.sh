@@ -49,13 +49,13 @@ upgrade_member() { # NAME=ADDRESS
     await_recovery "$name" $well "$target"
 }
 
-# Prints each node with its version, and refuses a downgrade. A node that ssh does not reach is left out.
+# Prints each node with its version, and refuses a downgrade or an outdated node. A node that ssh does not reach is left out.
 survey_fleet() {
     local new member
     new=$(version_of "$HERE")
+    check_version
     say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) bring these nodes to $(spell_version "$new"), in this order:"
     step "$NODE, which has $(spell_version "$(version_of "$BUNDLE")")"
-    check_version
     if [ "${SETTINGS[PUBLIC]}" = yes ] || { [ -z "${SETTINGS[PUBLIC]}" ] && watcher_has '^(public: *true|dns:)'; }; then SEEN_PUBLIC+=$NODE,; fi
     for member in $(members_but "$NODE"); do
         if ! reach "$member"; then
@@ -65,6 +65,7 @@ survey_fleet() {
         meet_host "$(target_of "$member")"
         check_identity "$member"
         note_if_public "${member%%=*}"
+        refuse_outdated "${member%%=*}" "${HOST[version]}"
         step "${member%%=*}, which has $(spell_version "${HOST[version]}")"
         refuse_downgrade "${member%%=*}" "${HOST[version]}" "$new"
     done

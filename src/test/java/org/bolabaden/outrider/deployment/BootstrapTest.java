@@ -110,6 +110,18 @@ class BootstrapTest {
     }
 
     @Test
+    void aNodeBeforeTheLastReleaseIsRefusedUnlessABackupIsRestoredThere() throws IOException {
+        Path copy = Bootstrapped.in(directory).state().resolve("bundle/helm-free-deploy/compose.yaml");
+        Files.writeString(copy, "    image: outrider-edge:0.6.0\n");
+
+        Bootstrapped.Ended refused = Bootstrapped.run(directory, Map.of());
+
+        assertThat(refused.exit()).isEqualTo(2);
+        assertThat(refused.said()).hasLineCount(1).contains("node1.example.org", "upgrade to 0.7.0 first");
+        assertThat(Bootstrapped.run(directory, Bootstrapped.RESTORING).exit()).isZero();
+    }
+
+    @Test
     void aStepEndsAtItsFirstFailedCommandAndNamesItself() {
         Bootstrapped.Ended ended = Bootstrapped.script(List.of("bash", "-c", """
                 set -euo pipefail
@@ -323,31 +335,12 @@ class BootstrapTest {
     }
 
     @Test
-    void everyEntryPointRemovesAliasHeadersOnceNoTraefikIsThereThatWouldRefuseTheKey() {
+    void everyEntryPointRemovesAliasHeaders() {
         Path file = Bootstrapped.in(directory).etc().resolve("traefik/traefik.yml");
 
         assertThat(((Map<?, ?>) ((Map<?, ?>) Deployment.yaml(file)).get("entryPoints")).values())
                 .hasSize(3)
                 .allMatch(entry -> Map.of("aliasHeadersStrategy", "delete").equals(((Map<?, ?>) entry).get("http")));
-        assertThat(List.of("v3.7.12", "v3.7.18", "v3.7", "v3.10.1"))
-                .allSatisfy(tag -> assertThat(besideTraefik(tag, file)).isEqualTo(Deployment.text(file)));
-        assertThat(List.of("v3.6.23", "3.6", "v3.7.1", "v3.7.11"))
-                .allSatisfy(tag -> assertThat(besideTraefik(tag, file)).doesNotContain("aliasHeadersStrategy:"));
-    }
-
-    /** What bootstrap.sh makes of the file on a host that has a container of that Traefik. */
-    private static String besideTraefik(String tag, Path file) {
-        return Bootstrapped.script(
-                        List.of(
-                                "bash",
-                                "-c",
-                                ". helm-free-deploy/lib/containers.sh; SEEN=$1; for_present_traefik <\"$2\"",
-                                "-",
-                                "c0ffee traefik running hash docker.io/library/traefik:" + tag
-                                        + " bolabaden-traefik-1 Up",
-                                file.toString()),
-                        Map.of())
-                .said();
     }
 
     @Test
@@ -357,7 +350,8 @@ class BootstrapTest {
         int ping = FreePorts.next();
         int secure = FreePorts.next();
         Path file = node.etc().resolve("traefik/traefik.yml");
-        Files.writeString(file, besideTraefik("v3.6.12", file));
+        // The tests' Traefik is older than this key.
+        Files.writeString(file, Deployment.text(file).replace("    http: {aliasHeadersStrategy: delete}\n", ""));
         node.edit(
                 node.etc().resolve("traefik/traefik.yml"),
                 "\":80\"",

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** A node that {@code bootstrap.sh --root} made in a directory. */
 public final class Bootstrapped {
-    /** A node of three with all profiles, and with the choices that a node of 0.1.0 has. */
+    /** A node of three with all profiles, and without discovery, a shared registry or orders of Outrider's. */
     private static final Map<String, String> NODE = Map.ofEntries(
             Map.entry("NODE", "node1.example.org"),
             Map.entry("NODE_ADDRESS", "127.0.0.1"),
@@ -31,6 +31,9 @@ public final class Bootstrapped {
             Map.entry("DISCOVERY", "no"),
             Map.entry("REGISTRY", "own"),
             Map.entry("CF_DNS_API_TOKEN", "secret"));
+
+    /** The environment in which restore.sh runs the script. */
+    static final Map<String, String> RESTORING = Map.of("RESTORES_BACKUP", "yes");
 
     private final Path root;
 

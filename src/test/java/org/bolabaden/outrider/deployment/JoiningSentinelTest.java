@@ -5,6 +5,7 @@ import static org.bolabaden.outrider.deployment.InstallerHosts.BOOTSTRAP;
 
 import java.nio.file.Path;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +87,7 @@ class JoiningSentinelTest {
         install(first, first.bootstrapOf(LAST_WITH_OPEN_SENTINELS));
         start(first);
         stop(first);
+        install(first, first.bootstrapOf(ReleasedProgram.COMMIT));
         install(first, BOOTSTRAP);
         start(first);
         assertThat(afterTheInstallersLastStep(first, NEWER)).contains("one of them does not answer");

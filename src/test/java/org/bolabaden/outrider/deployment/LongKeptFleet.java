@@ -3,7 +3,10 @@ package org.bolabaden.outrider.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,18 +17,33 @@ class LongKeptFleet {
         try (InstallerHosts hosts = new InstallerHosts(directory)) {
             Host first = hosts.up(1);
             Host second = hosts.up(2);
-            first.sh(first.bootstrapOf("0946195") + "; outrider node add root@10.99.0.12");
+            first.sh(first.bootstrapOf(ReleasedProgram.COMMIT) + "; outrider node add root@10.99.0.12");
 
+            aNodeOfAnOlderReleaseStopsTheUpgradeOfAll(first, second);
             anotherNodeUpgradesAllThoughOneHasAnOnlyCopy(first, second);
             aNodeWhoseAddressIsGoneGetsANewOne(first, second);
             theFirstHostIsRestored(first, second, hosts.up(3));
         }
     }
 
+    private static void aNodeOfAnOlderReleaseStopsTheUpgradeOfAll(Host first, Host second) {
+        String setVersion =
+                "sed -i 's/image: outrider-edge:.*/image: outrider-edge:%s/' /var/lib/bolabaden/bundle/*/compose.yaml";
+        first.sh(setVersion.formatted("0.6.0"));
+
+        for (Debian.Ended ended : List.of(
+                second.tries("/run/checkout/helm-free-deploy/upgrade.sh --fleet"),
+                first.tries("/run/checkout/helm-free-deploy/upgrade.sh"))) {
+            assertThat(ended.exit()).as(ended.said()).isEqualTo(2);
+            assertThat(ended.said()).contains("nothing was changed: node1.example.org", "upgrade to 0.7.0 first");
+        }
+        first.sh(setVersion.formatted("0.7.0"));
+    }
+
     private static void anotherNodeUpgradesAllThoughOneHasAnOnlyCopy(Host first, Host second) {
         first.sh("""
                 echo 'tcp: {ssh: {port: 2200, backends: ["node1.example.org:22"]}}' >>/etc/bolabaden/services.yaml
-                echo 'services: {haproxy: {labels: {ours: "yes"}}}' >/run/home/helm-free-deploy/compose.override.yaml
+                echo 'services: {haproxy: {labels: {ours: "yes"}}}' >/etc/bolabaden/compose.override.yaml
                 /run/home/helm-free-deploy/bootstrap.sh
                 """);
 

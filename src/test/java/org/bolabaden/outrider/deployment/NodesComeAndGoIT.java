@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,10 +51,10 @@ class NodesComeAndGoIT {
     }
 
     private static void aNodeOfTheReleaseIsUpgraded(Host first) {
-        first.sh(first.bootstrapOf("0946195"));
+        first.sh(first.bootstrapOf(ReleasedProgram.COMMIT));
         first.sh("""
                 echo '192.0.2.9 nas.home' >>/etc/hosts
-                sed -i 's|^    transport:|    forwardedHeaders: {trustedIPs: [198.51.100.200]}\\n&|' /etc/bolabaden/traefik/traefik.yml
+                sed -i 's|^    transport:|        - 198.51.100.200\\n&|' /etc/bolabaden/traefik/traefik.yml
                 """);
 
         assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh"))

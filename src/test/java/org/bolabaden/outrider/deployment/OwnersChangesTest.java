@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,10 +96,39 @@ class OwnersChangesTest {
         return Bootstrapped.at(directory);
     }
 
+    /** A node that began before discovery and the registry of peers, and has been upgraded to the last release. */
+    private Bootstrapped begunWithTheSecondRelease(Path scripts) {
+        released("151b60d", scripts);
+        return released(ReleasedProgram.COMMIT, scripts);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"7df14a8", "151b60d"})
-    void aNodeOfAReleaseKeepsItsFilesAndGetsNoDiscovery(String commit, @TempDir Path scripts) {
-        Bootstrapped node = released(commit, scripts);
+    @ValueSource(strings = {"7df14a8", "151b60d", "0946195", "a2d4c0e", "19d3e08"})
+    void aNodeOfAnOlderReleaseIsRefusedAndNothingIsWritten(String commit, @TempDir Path scripts) {
+        released(commit, scripts);
+        Map<String, String> before = Bootstrapped.tree(directory);
+
+        Bootstrapped.Ended ended = Bootstrapped.run(directory, Map.of());
+
+        assertThat(ended.exit()).isEqualTo(2);
+        assertThat(ended.said()).hasLineCount(1).contains("upgrade to 0.7.0 first");
+        assertThat(Bootstrapped.tree(directory)).isEqualTo(before);
+    }
+
+    @Test
+    void aNodeThatHasLostItsDataIsSetUpAgainWithTheOwnersChanges() {
+        Bootstrapped node = Bootstrapped.first(directory, Map.of());
+        node.edit(node.etc().resolve("traefik/traefik.yml"), "level: INFO", "level: DEBUG");
+        Debian.succeed(30, "rm", "-r", node.state().toString());
+
+        again();
+
+        assertThat(traefik(node).at("/log/level").asText()).isEqualTo("DEBUG");
+    }
+
+    @Test
+    void aNodeOfAReleaseKeepsItsFilesAndGetsNoDiscovery(@TempDir Path scripts) {
+        Bootstrapped node = begunWithTheSecondRelease(scripts);
         node.edit(node.etc().resolve("traefik/traefik.yml"), "level: INFO", "level: DEBUG");
         node.edit(node.etc().resolve("haproxy/base.cfg"), "maxconn 8000", "maxconn 9000");
         List<Path> own = List.of(
@@ -125,12 +156,12 @@ class OwnersChangesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"  hard-stop-after 30m", "  hard-stop-after 24h", ""})
-    void anUpgradeTakesItsOwnClockForOldWorkersAwayAndLeavesTheOwners(String line, @TempDir Path scripts) {
+    void aRestoreTakesTheInstallersClockForOldWorkersAwayAndLeavesTheOwners(String line, @TempDir Path scripts) {
         Bootstrapped node = released("633e50a", scripts);
         Path base = node.etc().resolve("haproxy/base.cfg");
         node.edit(base, "  hard-stop-after 30m", line, "maxconn 8000", "maxconn 9000");
 
-        again();
+        assertThat(Bootstrapped.run(directory, Bootstrapped.RESTORING).exit()).isZero();
 
         assertThat(Deployment.text(base).lines().filter(one -> one.contains("hard-stop-after")))
                 .isEqualTo(line.contains("24h") ? List.of(line) : List.of());
@@ -138,7 +169,7 @@ class OwnersChangesTest {
 
     @Test
     void aNodeOfAReleaseGetsDiscoveryAndTheRegistryOfPeersWhenAsked(@TempDir Path scripts) throws IOException {
-        Bootstrapped node = released("151b60d", scripts);
+        Bootstrapped node = begunWithTheSecondRelease(scripts);
         node.edit(
                 node.etc().resolve("services.yaml"), "version: 1\n", "version: 1\ninclude: [\"services.d/*.yaml\"]\n");
         Files.writeString(
@@ -164,8 +195,11 @@ class OwnersChangesTest {
     void anOptionThatWatcherYamlDoesNotFollowIsNamed() {
         Bootstrapped.first(directory, Map.of());
 
-        assertThat(again("--email", "other@example.org").said())
-                .contains("watcher.yaml is not updated by the installer, and lacks other@example.org");
+        assertThat(again("--email", "other@example.org", "--set", "DOCKER_ADDRESS=172.17.0.1")
+                        .said())
+                .contains(
+                        "watcher.yaml is not updated by the installer, and lacks other@example.org",
+                        "lacks 172.17.0.1");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.deployment.InstallerHosts.BOOTSTRAP;
 import java.nio.file.Path;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -118,6 +119,7 @@ class OwnersFilesTest {
                 + " /var/lib/settings/haproxy/haproxy.cfg";
         host.sh(SHARED + OWN + "own " + own + "; chown 472 /var/lib/data/grafana/grafana.db\n"
                 + host.bootstrapOf("0946195") + " --no-start");
+        host.sh(SHARED + host.bootstrapOf(ReleasedProgram.COMMIT) + " --no-start");
 
         host.sh(SHARED + INSTALL);
         host.sh("outrider uninstall --yes --purge");

@@ -46,24 +46,4 @@ class OwnersFirewallIT {
                     .doesNotContain("nftables.service.d");
         }
     }
-
-    @Test
-    void aRulesetThatWasSavedWithTheRulesOfAnEarlierReleaseIsNamedIfItDoesNotLoad(@TempDir Path directory) {
-        try (InstallerHosts hosts = new InstallerHosts(directory)) {
-            Host host = hosts.up(1);
-            host.sh(host.bootstrapOf("19d3e08") + """
-                     --no-start
-                    nft -f /etc/bolabaden/address-guard.nft
-                    nft list ruleset >/etc/nftables.conf
-                    """);
-            boolean loads = host.tries("nft -c -f /etc/nftables.conf").exit() == 0;
-
-            String said = host.tries("/run/checkout/helm-free-deploy/check-guard.sh lost")
-                    .said();
-
-            assertThat(said.contains("this host boots without its firewall"))
-                    .as(said)
-                    .isNotEqualTo(loads);
-        }
-    }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
+import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node of 0946195 gets today's settings of Traefik, and keeps what its owner has changed as the manual says. */
+/** A node of the last release is upgraded and gets discovery. It keeps what its owner has changed in traefik.yml. */
 @Tag("slow")
 @Tag("long")
 class UpgradedSettingsTest {
@@ -43,10 +44,10 @@ class UpgradedSettingsTest {
     @BeforeAll
     static void aNodeOfTheRelease() {
         Debian.succeed(120, "sh", "-ec", """
-                git -c core.autocrlf=false archive 0946195 helm-free-deploy | tar -x -C $0
+                git -c core.autocrlf=false archive $1 helm-free-deploy | tar -x -C $0
                 $0/helm-free-deploy/bootstrap.sh --no-input --root $0/node --domain example.org --email admin@example.org \\
-                    --name node1 --address 10.8.0.1 --nodes 'node1=10.8.0.1 node2=10.8.0.2'
-                """, released.toString());
+                    --name node1 --address 10.8.0.1 --nodes 'node1=10.8.0.1 node2=10.8.0.2' --set DISCOVERY=no
+                """, released.toString(), ReleasedProgram.COMMIT);
     }
 
     @BeforeEach
@@ -54,6 +55,7 @@ class UpgradedSettingsTest {
         Debian.succeed(30, "cp", "-aT", released.resolve("node").toString(), root.toString());
         node = Bootstrapped.at(root);
         file = node.etc().resolve("traefik/traefik.yml");
+        node.edit(node.etc().resolve("node.env"), "DISCOVERY=\"no\"", "DISCOVERY=\"yes\"");
     }
 
     /** Runs the step of upgrade.sh that writes the files. {@code NodesComeAndGoIT} runs all of that script. */
@@ -80,10 +82,10 @@ class UpgradedSettingsTest {
                         METRICS,
                         "    forwardedHeaders:\n      trustedIPs:\n      # IPv4\n      - 198.51.100.0/24\n      - 2001:db8::/32\n"),
                 List.of(
-                        "    asDefault:",
+                        TRANSPORT,
                         "    forwardedHeaders: {insecure: false, trustedIPs: [198.51.100.0/24, '2001:db8::/32']}\n"),
                 List.of(
-                        "    # The nodes may tell",
+                        METRICS,
                         "    forwardedHeaders:\n      trustedIPs: &cdn [\n        198.51.100.0/24,  # IPv4\n        2001:db8::/32\n      ]\n"));
     }
 
@@ -99,15 +101,13 @@ class UpgradedSettingsTest {
     }
 
     @Test
-    void traefikTakesTheFixedSettingsWithAllOfTheOwnersChanges() throws IOException {
+    void traefikTakesTheNewSettingsWithAllOfTheOwnersChanges() throws IOException {
         node.edit(
                 file,
-                "  websecure:\n",
-                "        - 192.0.2.1\n  mail:\n    address: \":2525\"\n  websecure:\n",
-                "tls: {}}",
-                "tls: {}, middlewares: [error-page@file]}",
+                METRICS,
+                "  mail:\n    address: \":2525\"\n" + METRICS,
                 TRANSPORT,
-                "        - 192.0.2.2\n" + CDN + TRANSPORT,
+                CDN + TRANSPORT,
                 "api: {dashboard: false}",
                 "api: {dashboard: true}",
                 "log: {level: INFO",
@@ -118,14 +118,10 @@ class UpgradedSettingsTest {
         assertThat(trusted(settings, "web")).containsExactly("10.8.0.1", "10.8.0.2");
         assertThat(trusted(settings, "websecure")).contains("10.8.0.2", "198.51.100.0/24");
         assertThat(settings.at("/entryPoints/mail")).hasToString("{\"address\":\":2525\",\"reusePort\":\"true\"}");
-        assertThat(settings.at("/entryPoints/web/proxyProtocol").toString()).contains("10.8.0.2", "192.0.2.1");
         assertThat(settings.at("/entryPoints/websecure/proxyProtocol").toString())
-                .contains("10.8.0.2", "192.0.2.2");
+                .contains("10.8.0.2");
         assertThat(settings.at("/api/dashboard").asBoolean()).isTrue();
-        assertThat(settings.toString()).contains("error-page@file", "example.org/stamp", "DEBUG");
-        assertThat(node.etc().resolve("traefik/dynamic/certificates.yaml"))
-                .content()
-                .doesNotContain("PathPrefix(`/api`)");
+        assertThat(settings.toString()).contains("example.org/stamp", "DEBUG");
         assertThat(Bootstrapped.run(root, Map.of()).said()).contains("there is nothing to do");
         assertThat(whatTraefikSays()).contains("Static configuration loaded", "198.51.100.0/24");
     }
@@ -147,22 +143,6 @@ class UpgradedSettingsTest {
                         kill -9 $!
                         """, TraefikProcess.program().toString(), copy.toString())
                 .said();
-    }
-
-    @Test
-    void theTcpServicesGainDockersAddressUnlessTheOwnerHasChosenTheirs() {
-        Path watcher = node.etc().resolve("watcher.yaml");
-
-        upgraded("--set", "DOCKER_ADDRESS=172.17.0.1");
-
-        assertThat(watcher)
-                .content()
-                .containsOnlyOnce("tcp_bind")
-                .contains("tcp_bind: [\"10.8.0.1\", \"172.17.0.1\"]\n");
-
-        node.edit(watcher, "[\"10.8.0.1\", \"172.17.0.1\"]", "127.0.0.1");
-
-        assertThat(Bootstrapped.run(root, Map.of()).said()).contains("there is nothing to do");
     }
 
     @Test
