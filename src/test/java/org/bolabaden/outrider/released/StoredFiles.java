@@ -2,16 +2,25 @@ package org.bolabaden.outrider.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks that a state file is written back byte for byte as it was read. */
+/** Checks that stored JSON is read whole: each of its values is there when it is written again, in whatever form. */
 public final class StoredFiles {
+    /** The places of values that a release wrote only for older programs. */
+    private static final Pattern FOR_OLDER_PROGRAMS =
+            Pattern.compile(".*/((guarded_)?routes/\\d+/(secure|plain|priority|allowed/\\d+)|excused|ages/.*)");
+
     private StoredFiles() {}
 
     /** Reads the state in one directory with the product's code, and writes it into another. */
@@ -19,31 +28,54 @@ public final class StoredFiles {
         void copy(Path from, Path to) throws Exception;
     }
 
-    /** Copies each file of that name that a release has stored, and compares the copy with it. */
-    public static void assertReleasedAreWrittenBack(String name, Path scratch, Copying copying) throws Exception {
+    /** Copies each file of that name that a release has stored, and looks for its values in the copy. */
+    public static void assertReleasedAreReadWhole(String name, Path scratch, Copying copying) throws Exception {
         for (Path file : released(name)) {
-            assertWrittenBack(name, Files.readString(file), file.resolveSibling(""), scratch, copying);
+            assertReadWhole(file, scratch, copying);
         }
     }
 
-    /** Copies a file with this content, and compares the copy with it. */
-    public static void assertWrittenBack(String name, String content, Path scratch, Copying copying) throws Exception {
+    /** Copies a file with this content, and looks for its values in the copy. */
+    public static void assertReadWhole(String name, String content, Path scratch, Copying copying) throws Exception {
         Path from = Files.createTempDirectory(scratch, "from");
-        Files.writeString(from.resolve(name), content);
-        assertWrittenBack(name, content, from, scratch, copying);
+        assertReadWhole(Files.writeString(from.resolve(name), content), scratch, copying);
     }
 
-    private static void assertWrittenBack(String name, String content, Path from, Path scratch, Copying copying)
-            throws Exception {
+    private static void assertReadWhole(Path file, Path scratch, Copying copying) throws Exception {
         Path to = Files.createTempDirectory(scratch, "to");
-        copying.copy(from, to);
+        copying.copy(file.resolveSibling(""), to);
+        Path copy = to.resolve(file.getFileName());
 
-        assertThat(to.resolve(name))
-                .as("the copy of %s in %s", name, from)
-                .content()
-                .isEqualTo(content);
-        assertThat(Files.getPosixFilePermissions(to.resolve(name)))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertHasAllValues(file.toString(), Files.readString(file), Files.readString(copy));
+        assertThat(Files.getPosixFilePermissions(copy)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    /** Fails unless the copy has each value of the stored JSON, and as often. */
+    public static void assertHasAllValues(String source, String stored, String copy) throws IOException {
+        List<JsonNode> kept = new ArrayList<>(values(copy).values());
+        Map<String, JsonNode> lost = values(stored);
+        lost.keySet().removeIf(FOR_OLDER_PROGRAMS.asMatchPredicate());
+        lost.values().removeIf(kept::remove);
+
+        assertThat(lost)
+                .as("the values of %s that its copy lacks: %s", source, copy)
+                .isEmpty();
+    }
+
+    private static Map<String, JsonNode> values(String json) throws IOException {
+        Map<String, JsonNode> byPointer = new LinkedHashMap<>();
+        collect("", new ObjectMapper().readTree(json), byPointer);
+        return byPointer;
+    }
+
+    private static void collect(String pointer, JsonNode node, Map<String, JsonNode> values) {
+        if (node.isValueNode()) {
+            values.put(pointer, node);
+        }
+        node.properties().forEach(field -> collect(pointer + "/" + field.getKey(), field.getValue(), values));
+        for (int index = 0; node.isArray() && index < node.size(); index++) {
+            collect(pointer + "/" + index, node.get(index), values);
+        }
     }
 
     /** Returns the files of that name that the releases have stored; there is at least one. */

@@ -5,14 +5,14 @@ import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The facts about Traefik are written as the releases wrote them. */
+/** The facts about Traefik of the releases are read whole. */
 class SavedTraefikStateTest {
     @TempDir
     Path scratch;
 
     @Test
-    void theFactsAreWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void theFactsAreReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "traefik.json",
                 scratch,
                 (from, to) -> SavedTraefikState.read(from).write(to));

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StoredMembersTest {
     @Test
-    void theMembersAndRemovalsOfTheReleasesAreWrittenBackUnchanged(@TempDir Path scratch) throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void theMembersAndRemovalsOfTheReleasesAreReadWhole(@TempDir Path scratch) throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "members.json", scratch, (from, to) -> new MemberListFile(to).write(new MemberListFile(from).read()));
     }
 }

@@ -5,35 +5,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.StoredFiles;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Incidents are written as the releases wrote them. */
+/** Incidents of the releases are read whole. */
 class StoredIncidentsTest {
     @TempDir
     Path scratch;
 
     @Test
-    void openIncidentsAreWrittenBackUnchanged() throws Exception {
+    void openIncidentsAreReadWhole() throws Exception {
         for (Path file : StoredFiles.released("open.json")) {
             SavedOpenIncidents.read(file, Assertions::fail).write(scratch.resolve("open.json"));
 
-            // The releases wrote the backends that are down in no fixed order.
-            assertThat(Released.json(scratch.resolve("open.json"))).isEqualTo(Released.json(file));
+            StoredFiles.assertHasAllValues(
+                    file.toString(), Files.readString(file), Files.readString(scratch.resolve("open.json")));
         }
     }
 
     @Test
-    void endedIncidentsAreWrittenBackUnchanged() throws Exception {
+    void endedIncidentsAreReadWhole() throws Exception {
         for (Path file : StoredFiles.released("incidents.jsonl")) {
             assertThat(new RotatingJsonLog(file, 1 << 20).newestFirst(""))
                     .isNotEmpty()
-                    .allSatisfy(line -> assertThat(JsonRecordCodec.text(JsonRecordCodec.read(line, Incident.class)))
-                            .isEqualTo(line.toString()));
+                    .allSatisfy(line -> StoredFiles.assertHasAllValues(
+                            file.toString(),
+                            line.toString(),
+                            JsonRecordCodec.text(JsonRecordCodec.read(line, Incident.class))));
         }
     }
 

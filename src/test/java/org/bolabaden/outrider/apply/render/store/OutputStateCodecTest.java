@@ -6,14 +6,14 @@ import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An output's record is written as the releases wrote it. */
+/** The releases' records of outputs are read whole. */
 class OutputStateCodecTest {
     @TempDir
     Path scratch;
 
     @Test
-    void aRecordIsWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack("record.json", scratch, (from, to) -> {
+    void aRecordIsReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole("record.json", scratch, (from, to) -> {
             Path file = from.resolve("record.json");
             OutputStateCodec.write(
                     to.resolve("record.json"),

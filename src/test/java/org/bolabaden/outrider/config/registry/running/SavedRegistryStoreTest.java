@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The registry's history is written as the releases wrote it. */
+/** The releases' histories of the registry are read whole. */
 class SavedRegistryStoreTest {
     @TempDir
     Path scratch;
 
     @Test
-    void aPinIsWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void aPinIsReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "pinned.json",
                 scratch,
                 (from, to) -> RollbackPinFile.read(from.resolve("pinned.json"))

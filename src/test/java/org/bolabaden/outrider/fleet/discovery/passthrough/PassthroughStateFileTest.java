@@ -10,14 +10,14 @@ import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Leases are written as the releases wrote them. */
+/** Leases of the releases are read whole. */
 class PassthroughStateFileTest {
     @TempDir
     Path scratch;
 
     @Test
-    void leasesAreWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void leasesAreReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "passed.json",
                 scratch,
                 (from, to) -> PassthroughStateFile.in(to)

@@ -6,14 +6,14 @@ import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The nodes' routes and the owners of names are written as the releases wrote them. */
+/** The nodes' routes and the owners of names of the releases are read whole. */
 class StoredRoutesTest {
     @TempDir
     Path scratch;
 
     @Test
-    void routesAreWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void routesAreReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "discovered.json",
                 scratch,
                 (from, to) ->
@@ -21,8 +21,8 @@ class StoredRoutesTest {
     }
 
     @Test
-    void ownersAreWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void ownersAreReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "owners.json", scratch, (from, to) -> OwnersFile.read(from).write(to));
     }
 }

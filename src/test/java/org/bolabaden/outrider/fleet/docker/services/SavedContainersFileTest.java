@@ -5,14 +5,14 @@ import org.bolabaden.outrider.released.StoredFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The nodes' containers are written as the releases wrote them. */
+/** The nodes' containers of the releases are read whole. */
 class SavedContainersFileTest {
     @TempDir
     Path scratch;
 
     @Test
-    void containersAreWrittenBackUnchanged() throws Exception {
-        StoredFiles.assertReleasedAreWrittenBack(
+    void containersAreReadWhole() throws Exception {
+        StoredFiles.assertReleasedAreReadWhole(
                 "containers.json",
                 scratch,
                 (from, to) -> SavedContainersFile.read(from).write(to));
