@@ -26,8 +26,8 @@ class NodeCommandIT {
 
     @Test
     void aNodeIsEnteredOnceInTheFileThatHasTheNodesAndErasedFromAll() throws IOException {
-        String nodes = "\uFEFFnodes:\n  alder: {address: 10.8.0.1}\n";
-        Path included = write("more/nodes.yaml", nodes);
+        String nodes = "nodes:\n  alder: {address: 10.8.0.1}\n";
+        Path included = write("more/nodes.yaml", "\uFEFF" + nodes);
         Path first = write("services.yaml", "version: 1\ninclude: [more/nodes.yaml]\n");
 
         for (int run = 0; run < 2; run++) {

@@ -55,7 +55,7 @@ class EmojiReadBackTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void yaml(String charset) {
         for (String form :
                 List.of("# TEXT\na: TEXT", "a: 'TEXT'", "a: \"TEXT\"", "a: |-\n  TEXT\n", "{\"a\": \"TEXT\"}")) {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.certificates;
 
+import org.bolabaden.outrider.support.files.UnicodeText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.PrivateKeys;
 
 /**
- * Reads a file of {@code import_dir} in the forms that vendors send: PEM in any encoding, DER and PKCS#7. The content
+ * Reads a file of {@code import_dir} in the forms that vendors send: PEM, DER and PKCS#7. The content
  * decides. The name only decides whether a file without a certificate or key is worth a message. Pure.
  */
 final class CertificateFileParser {
@@ -25,7 +26,7 @@ final class CertificateFileParser {
     private static final Set<String> PKCS12 = Set.of("pfx", "p12", "pkcs12");
     private static final Set<String> KEY_STORES = Set.of("jks", "keystore");
     private static final Set<String> ARCHIVES = Set.of("zip", "tar", "tgz", "gz", "7z", "rar");
-    private static final Pattern BLOCK = Pattern.compile("(?m)^(\\x{EF}\\x{BB}\\x{BF})?[ \\t]*-----BEGIN ");
+    private static final Pattern BLOCK = Pattern.compile("(?m)^\\uFEFF?[ \\t]*-----BEGIN ");
 
     // A PKCS#12 file is a sequence that begins with its version, 3 (RFC 7292).
     private static final Pattern PKCS12_HEAD = Pattern.compile("30(80|82....|83......)020103.*");
@@ -63,16 +64,16 @@ final class CertificateFileParser {
      * @throws UnusableCertificateException if the file holds or should hold some, and they cannot be read
      */
     static Optional<ParsedPem> read(Path file, byte[] content) throws UnusableCertificateException {
-        String text = text(content);
         Optional<String> converted = fromDer(content);
-        if (converted.isEmpty() && !BLOCK.matcher(text).find()) {
+        String text = converted.isPresent() ? converted.get() : text(file, content);
+        if (!BLOCK.matcher(text).find()) {
             refusePacked(file, content);
             if (!isExpected(file)) {
                 refuseJson(text);
                 return Optional.empty();
             }
         }
-        ParsedPem pem = ParsedPem.read(converted.orElse(text));
+        ParsedPem pem = ParsedPem.read(text);
         if (CERTIFICATES.contains(extension(file))
                 && pem.certificates().isEmpty()
                 && pem.keys().isEmpty()) {
@@ -84,10 +85,19 @@ final class CertificateFileParser {
         return Optional.of(pem);
     }
 
-    /** Windows saves text as UTF-16 with a byte order mark. */
-    private static String text(byte[] content) {
-        boolean wide = head(content).startsWith("fffe") || head(content).startsWith("feff");
-        return new String(content, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
+    /** Returns the file's text, or none for a binary file. */
+    private static String text(Path file, byte[] content) throws UnusableCertificateException {
+        try {
+            return UnicodeText.of(content);
+        } catch (UnicodeText.NotTextException other) {
+            if (hasBlock(content) && !isPacked(file)) { throw new UnusableCertificateException("its " + other.getMessage());
+            }
+            return "";
+        }
+    }
+
+    private static boolean hasBlock(byte[] content) {
+        return BLOCK.matcher(new String(content, StandardCharsets.UTF_8)).find();
     }
 
     private static String head(byte[] content) {
@@ -131,7 +141,7 @@ final class CertificateFileParser {
     private static Optional<String> fromDer(byte[] content) {
         if (content.length == 0
                 || content[0] != Der.SEQUENCE
-                || BLOCK.matcher(text(content)).find()) {
+                || hasBlock(content)) {
             return Optional.empty();
         }
         if (hasCertificates(content)) {

@@ -18,7 +18,6 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
-import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -43,7 +42,7 @@ public record ClassifiedImportFiles(
     /**
      * Sorts and reads the files.
      *
-     * @throws ConfigurationException when a file of Traefik's cannot be read
+     * @throws ConfigurationException when a file is no text, or one of Traefik's cannot be read
      */
     public static ClassifiedImportFiles read(List<SourceFile> files) throws ConfigurationException {
         ClassifiedImportFiles read =
@@ -51,7 +50,11 @@ public record ClassifiedImportFiles(
         ErrorCollector errors = new ErrorCollector();
         for (SourceFile file : files) {
             String name = String.valueOf(file.path().getFileName());
-            String text = TextFileDecoder.ofAscii(file.bytes());
+            Optional<String> decoded = file.text(errors);
+            if (decoded.isEmpty()) {
+                continue;
+            }
+            String text = decoded.get();
             String flush = unindented(text);
             if (COMPOSE.matcher(flush).find()) {
                 read.others.add(file);
@@ -70,7 +73,7 @@ public record ClassifiedImportFiles(
 
     /** Returns true for a haproxy.cfg, and false for a file of Compose or Traefik that has such lines in a value. */
     static boolean isHaproxy(SourceFile file) {
-        String text = TextFileDecoder.ofAscii(file.bytes());
+        String text = file.text(new ErrorCollector()).orElse("");
         String flush = unindented(text);
         return HAPROXY.matcher(text).find() && !COMPOSE.matcher(flush).find() && !isTraefik(text, flush);
     }
@@ -114,7 +117,7 @@ public record ClassifiedImportFiles(
             return Optional.empty();
         }
         if (YAML.matcher(unindented(text)).find()) {
-            return yaml(file, errors);
+            return yaml(file, text, errors);
         }
         try {
             return Optional.of(FileConfigParser.toml(text));
@@ -135,12 +138,11 @@ public record ClassifiedImportFiles(
      * Parses YAML. Outrider's own reader reports errors with their place. It refuses multi-line values, which Traefik
      * accepts, so a second parser builds the tree.
      */
-    private static Optional<TraefikConfigTree> yaml(SourceFile file, ErrorCollector errors) {
+    private static Optional<TraefikConfigTree> yaml(SourceFile file, String text, ErrorCollector errors) {
         ErrorCollector own = new ErrorCollector();
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {
-                return Optional.of(
-                        FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text()));
+                return Optional.of(FileConfigParser.yaml(text));
             }
         } catch (YamlEngineException duplicateKey) {
             own.add(SourcePosition.startOf(file.path()), "has a key twice, expected a file that Traefik reads");

@@ -2,15 +2,13 @@ package org.bolabaden.outrider.cli.nodes;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.edit.NodeAddressEdit;
 import org.bolabaden.outrider.config.registry.edit.PublishedDnsAddressEditor;
 import org.bolabaden.outrider.config.registry.edit.YamlFlattener;
+import org.bolabaden.outrider.support.files.UnicodeText;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,17 +25,14 @@ abstract class StdinYamlTransformCommand extends BaseCommand {
     @Override
     public Integer call() throws IOException {
         try {
-            String file = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(System.in.readAllBytes()))
-                    .toString();
+            String file = UnicodeText.of(System.in.readAllBytes());
             Terminal terminal = terminal();
-            terminal.print(filter(file.replaceFirst("^\uFEFF", "")));
+            terminal.print(filter(file));
             terminal.out().flush();
             return FINE;
-        } catch (CharacterCodingException | YamlEngineException unreadable) {
+        } catch (YamlEngineException unreadable) {
             // The parser's message quotes the file, which may hold a secret.
-            throw new IOException("the file is not valid YAML in UTF-8; 'outrider lint' shows the line");
+            throw new IOException("the file is not valid YAML; 'outrider lint' shows the line");
         }
     }
 

@@ -35,11 +35,13 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
             "NO_PROXY");
     private static final String TOKEN_FILE = "OUTRIDER_TOKEN_FILE";
     // The helper keeps a user name from the URL: GitLab's deploy tokens have their own, and GitHub accepts any. It
-    // strips what Windows editors add to the token: a byte-order mark, the line end, and the NULs of UTF-16.
+    // finds
+    // the line that SecretFile finds. Outrider could hand that over only in a variable, which all of git's children
+    // get.
     private static final String TOKEN_HELPER =
             "!f() { [ \"$1\" = get ] || exit 0; grep -q '^username=.' || echo username=outrider;"
-                    + " token=$(head -n 1 \"$" + TOKEN_FILE + "\" | tr -d '\\000\\r\\376\\377');"
-                    + " printf 'password=%s\\n' \"${token#$(printf '\\357\\273\\277')}\"; }; f";
+                    + " tr -d '\\000\\r\\376\\377' < \"$" + TOKEN_FILE + "\""
+                    + " | sed -n \"1s/^$(printf '\\357\\273\\277')//; /[^[:space:]]/{s/^/password=/p;q;}\"; echo; }; f";
 
     GitEnvironment {
         options = List.copyOf(options);

@@ -2,8 +2,6 @@ package org.bolabaden.outrider.support.files;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The bytes of a file, and their fingerprint. */
 public final class FileContent {
-    private static final int REPLACEMENT = 0xfffd;
+
     // This is twice the size of the largest file that a template may render.
     private static final int MAX_MIB = 32;
 
@@ -104,28 +102,12 @@ public final class FileContent {
     }
 
     /**
-     * Returns the content as text. A file that is not UTF-8 is read as Latin-1, so that the parts that are kept lose no
-     * letter.
+     * Returns the content as UTF-8, in which Outrider writes. Other bytes become U+FFFD, so text that is to be copied
+     * from a user's file needs {@link UnicodeText}.
      */
     public String text() {
-        String text = Objects.requireNonNullElseGet(keptText, this::decode);
+        String text = Objects.requireNonNullElseGet(keptText, () -> new String(bytes, StandardCharsets.UTF_8));
         keptText = bytes.length <= MAX_KEPT_TEXT ? text : null;
         return text;
-    }
-
-    private String decode() {
-        // The String constructor is tried first, because a strict decoder takes three times the memory.
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        if (text.indexOf(REPLACEMENT) < 0) {
-            return text;
-        }
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException other) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
     }
 }

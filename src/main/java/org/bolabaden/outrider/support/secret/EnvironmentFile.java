@@ -56,7 +56,7 @@ public final class EnvironmentFile {
                 file,
                 Files.notExists(file)
                         ? List.of()
-                        : SecretFile.readAscii(file, maxBytes).lines().toList());
+                        : SecretFile.read(file, maxBytes).lines().toList());
     }
 
     /**

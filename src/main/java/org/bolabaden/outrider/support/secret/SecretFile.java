@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.bolabaden.outrider.support.files.UnicodeText;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.KnownSecretsRedactor;
-import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
 /**
  * Reads a secret from a file that only its owner can write. A file that others can write is refused, because they could
@@ -35,13 +35,7 @@ public final class SecretFile {
      *     the file but not its content
      */
     public static String read(Path file, int maxBytes) throws IOException {
-        TextFileDecoder saved = TextFileDecoder.of(bytes(file, maxBytes));
-        if (!saved.isWhole()) {
-            long line = saved.text().chars().filter(c -> c == '\n').count() + 1;
-            throw new IOException(
-                    file + ": line " + line + " is not UTF-8 text, expected the file to be saved in UTF-8");
-        }
-        return saved.text();
+        return UnicodeText.of(file, bytes(file, maxBytes));
     }
 
     /**
@@ -59,15 +53,6 @@ public final class SecretFile {
         // Register the secret, because a server that is sent it may repeat it in a response.
         KnownSecretsRedactor.ALL.add(secret);
         return secret;
-    }
-
-    /**
-     * Reads a whole file in which only ASCII matters, whatever encoding its comments have.
-     *
-     * @throws IOException as {@link #read}
-     */
-    public static String readAscii(Path file, int maxBytes) throws IOException {
-        return TextFileDecoder.ofAscii(bytes(file, maxBytes));
     }
 
     private static byte[] bytes(Path file, int maxBytes) throws IOException {

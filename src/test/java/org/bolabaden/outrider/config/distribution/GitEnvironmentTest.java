@@ -66,7 +66,8 @@ class GitEnvironmentTest {
     void gitGetsTheTokenWithoutWhatEditorsAdd(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("token");
         GitEnvironment access = access(Optional.empty(), Optional.empty(), Optional.of(file));
-        for (String text : List.of("t0ken-\u00e9\n", "t0ken-\u00e9\r\n", "\uFEFFt0ken-\u00e9\r\nmore\r\n")) {
+        for (String text :
+                List.of("t0ken-\u00e9", "\nt0ken-\u00e9\n", "t0ken-\u00e9\r\n", "\uFEFFt0ken-\u00e9\r\nmore\r\n")) {
             Files.writeString(file, text);
             assertThat(filledIn(access)).contains("password=t0ken-\u00e9", "username=outrider");
         }

@@ -55,7 +55,6 @@ class EnvironmentFileTest {
         assertThat(token("\uFEFF" + text, StandardCharsets.UTF_16LE))
                 .as("PowerShell")
                 .isEqualTo("s3cret");
-        assertThat(token(text, StandardCharsets.ISO_8859_1)).as("Latin-1").isEqualTo("s3cret");
     }
 
     @ParameterizedTest

@@ -48,7 +48,7 @@ record TsigKey(String name, String algorithm, ImmutableByteArray secret) {
      * @throws IOException with a message that names the file but not its content
      */
     static TsigKey read(Path file) throws IOException {
-        String text = SecretFile.readAscii(file, MAX).strip();
+        String text = SecretFile.read(file, MAX).strip();
         Matcher line = LINE.matcher(text);
         if (line.matches()) {
             return of(file, line.group(2), Optional.ofNullable(line.group(1)), line.group(3));

@@ -2,9 +2,6 @@ package org.bolabaden.outrider.apply.render.engine;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,6 +15,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.UnicodeText;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
@@ -128,17 +126,14 @@ public final class Renderer {
                 throw new TemplateException(
                         input + ": has more than " + MAX_TAGS + " tags, expected fewer: use a loop");
             }
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(source))
-                    .toString();
+            return UnicodeText.of(source);
         } catch (NoSuchFileException missing) {
             String likely = likelyBuiltin(Path.of(input));
             throw new TemplateException(ConfigExcerptRedactor.missing(Path.of(input))
                     + ": no such file, expected a template; write 'input: builtin:" + likely
                     + "' in watcher.yaml, or save what 'outrider template " + likely + "' prints as this file");
-        } catch (CharacterCodingException binary) {
-            throw new TemplateException(input + ": is not text in UTF-8, expected a template");
+        } catch (UnicodeText.NotTextException other) {
+            throw new TemplateException(input + ": " + other.getMessage());
         } catch (IOException unreadable) {
             throw new TemplateException(input + ": cannot be read: " + ErrorText.reason(unreadable));
         }

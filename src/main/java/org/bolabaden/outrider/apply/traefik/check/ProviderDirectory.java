@@ -2,8 +2,6 @@ package org.bolabaden.outrider.apply.traefik.check;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.fleet.traefik.DynamicConfigFileReader;
 import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.UnicodeText;
 
 /**
  * The other files that Traefik reads beside one file.
@@ -68,10 +67,7 @@ record ProviderDirectory(List<DynamicConfigFile> files, boolean complete) {
         if (path.toString().toLowerCase(Locale.ROOT).endsWith(".toml")) {
             return false;
         }
-        String text = StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(FileContent.of(path).bytes()))
-                .toString();
+        String text = UnicodeText.of(FileContent.of(path).bytes());
         Optional<DynamicConfigFile> read = DynamicConfigFile.read(path, text, new ConfigFileErrors(path));
         read.ifPresent(files::add);
         return read.isPresent();

@@ -1,11 +1,10 @@
 package org.bolabaden.outrider.config.registry.edit;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,6 +19,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.ScratchDirectory;
+import org.bolabaden.outrider.support.files.UnicodeText;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -27,7 +27,6 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * written.
  */
 public final class RegistryEdit {
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final ConfigurationDirectory directory;
     private final NodeSettings settings;
@@ -38,14 +37,13 @@ public final class RegistryEdit {
      * Reads the registry.
      *
      * @throws ConfigurationException if it has an error
-     * @throws IOException if one of its files is not UTF-8
      */
     public RegistryEdit(ConfigurationDirectory directory) throws ConfigurationException, IOException {
         this.directory = directory;
         this.settings = directory.settings();
         this.before = directory.load(settings);
         for (String name : before.contents().keySet()) {
-            texts.put(name, original(name).replaceFirst("^" + BYTE_ORDER_MARK, ""));
+            texts.put(name, UnicodeText.of(original(name)));
         }
     }
 
@@ -82,7 +80,7 @@ public final class RegistryEdit {
             for (Map.Entry<String, String> file : texts.entrySet()) {
                 Path path = copy.resolve(file.getKey());
                 Files.createDirectories(path.resolveSibling("").normalize());
-                Files.writeString(path, marked(file.getKey(), file.getValue()));
+                Files.write(path, bytes(file.getKey(), file.getValue()));
             }
             return directory.registryOf(copy.resolve(before.source()), settings);
         } catch (ConfigurationException errors) {
@@ -114,27 +112,19 @@ public final class RegistryEdit {
     }
 
     private void write(String name, String text) throws IOException {
-        String next = marked(name, text);
-        if (!next.equals(original(name))) {
+        byte[] next = bytes(name, text);
+        if (!Arrays.equals(next, original(name))) {
             Path file = settings.source().resolveSibling(name);
-            AtomicFile.replaceUsersFile(file, next.getBytes(StandardCharsets.UTF_8), file);
+            AtomicFile.replaceUsersFile(file, next, file);
         }
     }
 
-    private String marked(String name, String text) throws IOException {
-        return (original(name).startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "") + text;
+    /** A file whose text has changed is written in UTF-8. The others keep their bytes. */
+    private byte[] bytes(String name, String text) throws IOException {
+        return text.equals(UnicodeText.of(original(name))) ? original(name) : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private String original(String name) throws IOException {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(
-                            Optional.ofNullable(before.contents().get(name)).orElseThrow()))
-                    .toString();
-        } catch (CharacterCodingException foreign) {
-            throw new IOException(
-                    settings.source().resolveSibling(name) + " is not UTF-8; save it as UTF-8 first", foreign);
-        }
+    private byte[] original(String name) {
+        return Optional.ofNullable(before.contents().get(name)).orElseThrow();
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.TextFileDecoder;
+import org.bolabaden.outrider.support.files.UnicodeText;
 
 /** The bytes of one file, read once. */
 public final class SourceFile {
@@ -71,13 +71,11 @@ public final class SourceFile {
      * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
      */
     public Optional<String> text(ErrorCollector errors) {
-        TextFileDecoder saved = TextFileDecoder.of(bytes);
-        String text = saved.text();
-        if (!saved.isWhole()) {
-            errors.add(
-                    placeAfter(text),
-                    "not UTF-8 text, expected a YAML file in UTF-8: save it in that encoding, not in a code page such as"
-                            + " Latin-1 or Windows-1252");
+        String text;
+        try {
+            text = UnicodeText.of(bytes);
+        } catch (UnicodeText.NotTextException other) {
+            errors.add(new SourcePosition(path, other.line(), other.column()), other.problem());
             return Optional.empty();
         }
         int forbidden = indexOfForbidden(text);

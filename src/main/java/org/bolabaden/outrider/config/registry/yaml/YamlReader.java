@@ -2,7 +2,6 @@ package org.bolabaden.outrider.config.registry.yaml;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -28,16 +27,16 @@ public record YamlReader(ErrorCollector errors, Predicate<String> keys) {
 
     /** Whether the file holds nothing at all, not even a comment. */
     public static boolean isEmpty(SourceFile file) {
-        return TextFileDecoder.ofAscii(file.bytes()).isBlank();
+        return file.text(new ErrorCollector()).filter(String::isBlank).isPresent();
     }
 
     /** Whether the file holds nothing but space and comments. */
     public static boolean isBlank(SourceFile file) {
-        return TextFileDecoder.ofAscii(file.bytes())
-                .lines()
-                .allMatch(line -> line.isBlank()
-                        || line.stripLeading().startsWith("#")
-                        || line.strip().equals("---"));
+        return file.text(new ErrorCollector())
+                .filter(text -> text.lines()
+                        .map(String::strip)
+                        .allMatch(line -> line.isEmpty() || line.startsWith("#") || line.equals("---")))
+                .isPresent();
     }
 
     /** Parses a text in place of the file's own. */

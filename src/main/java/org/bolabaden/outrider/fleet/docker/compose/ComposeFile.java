@@ -17,7 +17,6 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlNode;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -56,8 +55,7 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
             if (root.isEmpty()) {
                 errors.throwIfAny();
             }
-            tree = FileConfigParser.yaml(TextFileDecoder.of(file.bytes()).text())
-                    .node();
+            tree = FileConfigParser.yaml(file.text(errors).orElseThrow()).node();
         } catch (YamlEngineException duplicateKey) {
             errors.throwIfAny();
             throw foreign(file);

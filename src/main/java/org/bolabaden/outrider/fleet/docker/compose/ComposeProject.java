@@ -70,7 +70,8 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
     }
 
     private static ComposeProject read(
-            Path directory, List<ComposeFile> files, Map<String, String> environment, ComposeConfigRunner compose) {
+            Path directory, List<ComposeFile> files, Map<String, String> environment, ComposeConfigRunner compose)
+            throws ConfigurationException {
         List<Path> paths = files.stream().map(ComposeFile::path).toList();
         Optional<JsonNode> resolved =
                 paths.stream().allMatch(Files::isRegularFile) ? compose.config(paths, environment) : Optional.empty();
@@ -110,7 +111,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
     }
 
     private static VariableInterpolator variables(
-            Path directory, List<ComposeFile> files, Map<String, String> environment) {
+            Path directory, List<ComposeFile> files, Map<String, String> environment) throws ConfigurationException {
         VariableInterpolator variables = VariableInterpolator.of(directory, environment);
         String name = String.valueOf(directory.getFileName());
         for (ComposeFile file : files) {

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -27,13 +30,16 @@ record VariableInterpolator(Map<String, String> known) {
     private static final int MAX = 65_536;
 
     /** Reads the variables for the Compose files of a directory. */
-    static VariableInterpolator of(Path directory, Map<String, String> environment) {
+    static VariableInterpolator of(Path directory, Map<String, String> environment) throws ConfigurationException {
         VariableInterpolator variables = new VariableInterpolator(new HashMap<>(environment));
         try {
             Path file = directory.resolve(".env");
             if (Files.isRegularFile(file)) {
-                FileContent.of(file)
-                        .text()
+                ErrorCollector errors = new ErrorCollector();
+                Optional<String> text =
+                        SourceFile.of(file, FileContent.of(file).bytes()).text(errors);
+                errors.throwIfAny();
+                text.orElseThrow()
                         .lines()
                         .map(ASSIGNMENT::matcher)
                         .filter(line -> line.matches() && !environment.containsKey(line.group(1)))

@@ -33,18 +33,19 @@ class HostileYamlTest {
     void bytesThatAreNotTextGetOneLineWithTheirPlace(@TempDir Path directory) throws IOException {
         assertThat(lint(directory, new byte[] {'v', ':', '\n', ' ', (byte) 0xff}))
                 .containsExactly(
-                        "2:2: not UTF-8 text, expected a YAML file in UTF-8: save it in that encoding, not in a code"
+                        "2:2: not UTF-8 text, expected a file in UTF-8: save it in that encoding, not in a code"
                                 + " page such as Latin-1 or Windows-1252");
         assertThat(lint(directory, "version: 1\nhttp: \0".getBytes(StandardCharsets.UTF_8)))
-                .containsExactly("2:7: control character U+0000, expected text");
+                .containsExactly(
+                        "2:7: not UTF-8 text, expected no control character U+0000: save the file in UTF-8, not in UTF-16");
     }
 
     @Test
     void aByteOrderMarkAndUtf16AreRead(@TempDir Path directory) throws IOException {
         assertThat(lint(directory, "\uFEFFversion: 1".getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
-        for (Charset charset : List.of(StandardCharsets.UTF_16, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertThat(lint(directory, "version: 1\r\nx: 1\r\n".getBytes(charset)))
+        for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            assertThat(lint(directory, "\uFEFFversion: 1\r\nx: 1\r\n".getBytes(charset)))
                     .as(charset.name())
                     .singleElement()
                     .asString()

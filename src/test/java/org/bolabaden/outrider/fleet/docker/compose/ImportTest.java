@@ -265,8 +265,8 @@ class ImportTest {
     }
 
     @Test
-    void variablesComeFromTheFileBesideToo() throws IOException {
-        Files.writeString(directory.resolve(".env"), "# ours\nexport A=\"x y\"\nB=z # end\nC='q'\nA=later\n");
+    void variablesComeFromTheFileBesideToo() throws Exception {
+        Files.writeString(directory.resolve(".env"), "\uFEFFB=z # end\n# ours\nexport A=\"x y\"\nC='q'\nA=later\n");
 
         assertThat(VariableInterpolator.of(directory, Map.of("C", "shell")).fill("$A $B $C"))
                 .isEqualTo("later z shell");
