@@ -111,7 +111,7 @@ public final class BoundedYamlParser<V> {
                 // that it reads of it.
                 .setBufferSize(Math.max(MIN_BUFFER, longestLine(text) / MAX_BUFFERS))
                 .build();
-        this.events = new ParserImpl(settings, new StreamReader(settings, new SurrogatePairPreservingReader(text)));
+        this.events = new ParserImpl(settings, new StreamReader(settings, text));
         this.resolver = schema.getScalarResolver();
         this.maxValues = maxValues;
         this.builder = builder;

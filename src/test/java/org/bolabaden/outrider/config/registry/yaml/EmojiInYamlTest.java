@@ -6,7 +6,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.junit.jupiter.api.Test;
 
 /** Characters of two UTF-16 units in YAML. */
-class SurrogatePairPreservingReaderTest {
+class EmojiInYamlTest {
     private static final String EMOJI = Character.toString(0x1F539);
 
     @Test
