@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.support.names;
 
+import java.net.IDN;
 import java.net.InetAddress;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -13,6 +15,10 @@ public final class HostName {
 
     private static final Pattern IPV6_CHARACTERS = Pattern.compile("[0-9A-Fa-f:.]{2,45}");
 
+    // IDN takes symbols, and turns a sharp s into ss and a final sigma into a sigma, which gives another host.
+    private static final Pattern UNCONVERTED =
+            Pattern.compile("[\u00df\u03c2[^\\p{ASCII}\\p{L}\\p{M}\\p{Nd}\u00b7\u3002\uff0e]]");
+    private static final int FIRST_BEYOND_ASCII = 128;
     private static final int MAX_SHOWN = 100;
     private static final int MAX_NAME = 253;
     private static final int MAX_LABEL = 63;
@@ -82,11 +88,21 @@ public final class HostName {
     public static Optional<String> parse(String written) {
         boolean dotted = written.length() > 1 && written.endsWith(".") && !written.endsWith("..");
         try {
-            String name = PunycodeConverter.toAscii(dotted ? written.substring(0, written.length() - 1) : written);
+            String name = toAscii(dotted ? written.substring(0, written.length() - 1) : written);
             return Optional.of(name).filter(host -> isValid(host) && !(dotted && isAddress(host)));
-        } catch (IllegalArgumentException | ArithmeticException noName) {
+        } catch (IllegalArgumentException noName) {
             return Optional.empty();
         }
+    }
+
+    private static String toAscii(String name) {
+        if (name.chars().allMatch(c -> c < FIRST_BEYOND_ASCII)) {
+            return name;
+        }
+        if (UNCONVERTED.matcher(name).find()) {
+            throw new IllegalArgumentException("not a name that browsers convert as IDN does");
+        }
+        return IDN.toASCII(name).toLowerCase(Locale.ROOT);
     }
 
     /** Whether the string is an IPv4 or IPv6 address, so that no resolver is needed. */

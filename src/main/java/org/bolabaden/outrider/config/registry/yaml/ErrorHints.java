@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 public final class ErrorHints {
     private static final Pattern TYPOGRAPHIC = Pattern.compile("[\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb]");
     private static final Pattern UNSEEN_SPACE = Pattern.compile("[\u00a0\u2007\u202f\u3000]");
+    private static final Pattern SPECIAL_LETTER = Pattern.compile("\\S*[\u00df\u1e9e\u03c2]\\S*");
     private static final Pattern COMMENT = Pattern.compile("[^#]*[^\\s#]#.*");
     private static final Pattern WITH_PORT = Pattern.compile("(\\[[^\\]]+]|[^:/\\s]+):([0-9]{1,5})/?");
     private static final Pattern IN_BRACKETS = Pattern.compile("\\[[0-9A-Fa-f:.]+]");
@@ -25,6 +26,9 @@ public final class ErrorHints {
     static String any(String text) {
         if (TYPOGRAPHIC.matcher(text).find()) {
             return "it has typographic quotes, probably from a word processor: write \" or '";
+        }
+        if (SPECIAL_LETTER.matcher(text).matches()) {
+            return "if this is a host name, write it in its xn-- form, as your registrar shows it";
         }
         String copied = copied(text);
         if (!copied.isEmpty()) {

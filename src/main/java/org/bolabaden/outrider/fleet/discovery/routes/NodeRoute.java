@@ -225,7 +225,7 @@ public record NodeRoute(
      */
     public static String inServiceName(String router) {
         String name = router.replaceFirst("@[^@]*$", "").replaceAll("[^\\p{L}\\p{Mn}\\p{Mc}\\p{Nd}.-]", "-");
-        return HostName.parse(name)
+        return HostName.parse(name.replace("\u00df", "ss").replace('\u03c2', '\u03c3'))
                 .filter(_ -> !name.matches("\\p{ASCII}*"))
                 .orElse(name)
                 .replaceAll("[^A-Za-z0-9.-]", "-");

@@ -8,8 +8,10 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class PunycodeConverterTest {
+class InternationalHostNamesTest {
     @TempDir
     Path directory;
 
@@ -18,9 +20,27 @@ class PunycodeConverterTest {
         assertThat(HostName.parse("müller.example")).contains("xn--mller-kva.example");
         assertThat(HostName.parse("MÜLLER.Example.")).contains("xn--mller-kva.example");
         assertThat(HostName.parse("mu\u0308ller.example")).contains("xn--mller-kva.example");
-        assertThat(HostName.parse("straße.example")).contains("xn--strae-oqa.example");
+
         assertThat(HostName.parse("例え.テスト")).contains("xn--r8jz45g.xn--zckzah");
         assertThat(HostName.parse("bücher-und-café.example")).contains("xn--bcher-und-caf-nhb6y.example");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"straße.example", "STRAẞE.example", "οδός.example"})
+    void aNameThatWouldBecomeAnotherHostMustBeWrittenInAscii(String name) {
+        assertThat(new ConfigurationFiles(directory)
+                        .with(
+                                "services.yaml",
+                                "version: 1",
+                                "http:",
+                                "  " + name + ":",
+                                "    aliases: [www." + name + "]",
+                                "    backends: [{host: " + name + ", port: 80}, {url: 'http://" + name + "'}, '" + name
+                                        + ":81']")
+                        .lint())
+                .isNotEmpty()
+                .allMatch(error -> error.contains("xn-- form"));
+        assertThat(HostName.parse(name)).isEmpty();
     }
 
     @Test
