@@ -224,6 +224,11 @@
       <artifactId>vertx-mail-client</artifactId>
     </dependency>
     <dependency>
+      <!-- Ranges of addresses. Quarkus brings it. -->
+      <groupId>io.smallrye.common</groupId>
+      <artifactId>smallrye-common-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
       <version>${java-diff-utils.version}</version>

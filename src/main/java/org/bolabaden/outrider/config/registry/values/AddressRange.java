@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.config.registry.values;
 
+import io.smallrye.common.net.CidrAddress;
+import io.smallrye.common.net.Inet;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -27,13 +29,12 @@ public record AddressRange(InetAddress first, int bits) {
             return Optional.empty();
         }
         InetAddress first = InetAddress.ofLiteral(address);
-        int max = first.getAddress().length * Byte.SIZE;
-        String bits = slash < 0 ? String.valueOf(max) : text.substring(slash + 1);
+        String bits = slash < 0 ? "/" + first.getAddress().length * Byte.SIZE : text.substring(slash);
+        // The library would take a sign before the length, which the proxies refuse.
         return Optional.of(bits)
-                .filter(number -> number.matches("[0-9]{1,3}"))
-                .map(Integer::parseInt)
-                .filter(number -> number <= max)
-                .map(number -> new AddressRange(first, number));
+                .filter(length -> length.matches("/[0-9]{1,3}"))
+                .map(length -> Inet.parseCidrAddress(first.getHostAddress() + length))
+                .map(range -> new AddressRange(first, range.getNetmaskBits()));
     }
 
     /** Returns whether one of the ranges, given as text, contains the address. */
@@ -76,18 +77,7 @@ public record AddressRange(InetAddress first, int bits) {
 
     /** Returns whether this range contains the address. */
     boolean has(InetAddress address) {
-        byte[] one = first.getAddress();
-        byte[] other = address.getAddress();
-        if (one.length != other.length) {
-            return false;
-        }
-        for (int bit = 0; bit < bits; bit++) {
-            int mask = 0x80 >> bit % Byte.SIZE;
-            if (((one[bit / Byte.SIZE] ^ other[bit / Byte.SIZE]) & mask) != 0) {
-                return false;
-            }
-        }
-        return true;
+        return CidrAddress.create(first.getAddress(), bits).matches(address.getAddress());
     }
 
     /** Returns the range in CIDR notation, which both HAProxy and Traefik accept. */
