@@ -29,6 +29,7 @@
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <openapi.version>4.3.5</openapi.version>
     <re2j.version>1.9</re2j.version>
+    <httpclient.version>5.7</httpclient.version>
     <acme4j.version>4.0.0</acme4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -222,6 +223,12 @@
       <!-- Notifications by mail: the SMTP session alone. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-mail-client</artifactId>
+    </dependency>
+    <dependency>
+      <!-- HTTP/1.1 on a thread that may block, and the race of a name's addresses. -->
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <version>${httpclient.version}</version>
     </dependency>
     <dependency>
       <!-- Ranges of addresses. Quarkus brings it. -->
@@ -708,7 +715,7 @@
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
              there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time.
              The old generation is compacted in place, since a copy would double the memory of a large registry. -->
-        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=350m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=350m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.apache.hc,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>

@@ -1,13 +1,12 @@
 package org.bolabaden.outrider.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpStatusClass;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +21,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apache.hc.core5.http.HttpStatus;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
-import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.http.UnixSocket;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -111,24 +110,24 @@ public final class SidecarClient {
 
         /** Returns whether the sidecar refused the request because of its consequences (status 409). */
         public boolean isConflict() {
-            return status == HttpResponseStatus.CONFLICT.code();
+            return status == HttpStatus.SC_CONFLICT;
         }
 
         /** Returns whether the sidecar knows no such thing (status 404). */
         public boolean isUnknown() {
-            return status == HttpResponseStatus.NOT_FOUND.code();
+            return status == HttpStatus.SC_NOT_FOUND;
         }
     }
 
     /** An HTTP request that the command line sends to the running sidecar. */
-    private record Request(HttpMethod method, String path, String accept, String content, Patience patience) {
+    private record Request(String method, String path, String accept, String content, Patience patience) {
         boolean changes() {
-            return !method.equals(HttpMethod.GET);
+            return !method.equals("GET");
         }
     }
 
     public JsonNode get(String path) throws IOException {
-        return send(new Request(HttpMethod.GET, path, "application/json", "", reads));
+        return send(new Request("GET", path, "application/json", "", reads));
     }
 
     public <T> T get(String path, Class<T> as) throws IOException {
@@ -149,8 +148,7 @@ public final class SidecarClient {
 
     /** Gets a response for which the sidecar first asks another program. */
     public <T> T await(String path, Class<T> as) throws IOException {
-        return ApiJsonMapper.read(
-                send(new Request(HttpMethod.GET, path, "application/json", "", Patience.RELAYED)), as);
+        return ApiJsonMapper.read(send(new Request("GET", path, "application/json", "", Patience.RELAYED)), as);
     }
 
     public <T> List<T> list(String path, Class<T> of) throws IOException {
@@ -159,7 +157,7 @@ public final class SidecarClient {
 
     /** Returns the lines of a text that the filter accepts. */
     public List<String> lines(String path, Predicate<String> filter) throws IOException {
-        try (HttpExchange exchange = open(new Request(HttpMethod.GET, path, "text/plain", "", reads))) {
+        try (HttpExchange exchange = open(new Request("GET", path, "text/plain", "", reads))) {
             return new String(exchange.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(filter)
@@ -173,18 +171,18 @@ public final class SidecarClient {
     }
 
     public JsonNode post(String path) throws IOException {
-        return send(new Request(HttpMethod.POST, path, "application/json", "", Patience.JOB));
+        return send(new Request("POST", path, "application/json", "", Patience.JOB));
     }
 
     public JsonNode put(String path, JsonNode content) throws IOException {
-        return change(HttpMethod.PUT, path, content.toString());
+        return change("PUT", path, content.toString());
     }
 
     public void delete(String path) throws IOException {
-        change(HttpMethod.DELETE, path, "");
+        change("DELETE", path, "");
     }
 
-    private JsonNode change(HttpMethod method, String path, String content) throws IOException {
+    private JsonNode change(String method, String path, String content) throws IOException {
         return send(new Request(method, path, "application/json", content, Patience.CHANGE));
     }
 
@@ -194,8 +192,7 @@ public final class SidecarClient {
 
     /** Passes the JSON of each server-sent event to the listener, until the sidecar ends the stream. */
     public void follow(String path, Consumer<JsonNode> listener) throws IOException {
-        try (HttpExchange exchange =
-                        open(new Request(HttpMethod.GET, path, "text/event-stream", "", Patience.ENDLESS));
+        try (HttpExchange exchange = open(new Request("GET", path, "text/event-stream", "", Patience.ENDLESS));
                 BufferedReader in = new BufferedReader(new InputStreamReader(exchange, StandardCharsets.UTF_8))) {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 if (read.startsWith("data:")) {
@@ -263,17 +260,17 @@ public final class SidecarClient {
     }
 
     private HttpExchange ask(Request request) throws IOException {
-        Optional<BlockingConnection> unix = unixSocket(request);
+        Optional<Socket> unix = unixSocket(request);
         Map<String, String> headers =
                 new HashMap<>(Map.of("Host", settings.api().listen().toString(), "Accept", request.accept()));
         if (request.changes()) {
             headers.put("Content-Type", "application/json");
         }
-        BlockingConnection connection = unix.isPresent() ? unix.get() : tcp(request, headers);
+        Socket connection = unix.isPresent() ? unix.get() : tcp(request, headers);
         HttpExchange exchange = new HttpExchange(connection);
         try {
             int status = status(exchange, request, headers);
-            if (HttpStatusClass.valueOf(status) != HttpStatusClass.SUCCESS) {
+            if (status < HttpStatus.SC_SUCCESS || status >= HttpStatus.SC_REDIRECTION) {
                 throw refused(status, exchange, unix.isPresent());
             }
             return exchange;
@@ -298,8 +295,7 @@ public final class SidecarClient {
 
     private RefusedException refused(int status, HttpExchange body, boolean unix) throws IOException {
         JsonNode problem = JsonTrees.parse(body);
-        boolean forRights =
-                status == HttpResponseStatus.UNAUTHORIZED.code() || status == HttpResponseStatus.FORBIDDEN.code();
+        boolean forRights = status == HttpStatus.SC_UNAUTHORIZED || status == HttpStatus.SC_FORBIDDEN;
         return new RefusedException(
                 status,
                 PrintableText.line(problem.path("detail").asText("the sidecar answered " + status), MAX_REFUSAL)
@@ -309,19 +305,18 @@ public final class SidecarClient {
     /**
      * Connects to the sidecar's UNIX socket. Returns empty if no process listens there or this user may not open it.
      */
-    private Optional<BlockingConnection> unixSocket(Request request) {
+    private Optional<Socket> unixSocket(Request request) {
         return settings.commandSocket().flatMap(socket -> {
             try {
-                return Optional.of(
-                        UnixConnection.open(socket, request.patience().millis()));
+                return Optional.of(UnixSocket.open(socket, request.patience().millis()));
             } catch (IOException notThere) {
                 return Optional.empty();
             }
         });
     }
 
-    private BlockingConnection tcp(Request request, Map<String, String> headers) throws IOException {
-        SidecarTcpConnection connection;
+    private Socket tcp(Request request, Map<String, String> headers) throws IOException {
+        Socket connection;
         try {
             connection = SidecarTcpConnection.open(
                     settings, reads.millis(), request.patience().millis());
@@ -354,7 +349,7 @@ public final class SidecarClient {
                 : settings.api().readTokenFile();
     }
 
-    private String token(Path file, SidecarTcpConnection connection) throws IOException {
+    private String token(Path file, Socket connection) throws IOException {
         String token;
         try {
             token = SecretFile.line(file, MAX_TOKEN).strip();
@@ -362,7 +357,7 @@ public final class SidecarClient {
             throw new IOException(unreadable.getMessage() + remedy(), unreadable);
         }
         if (settings.api().tls().isEmpty()) {
-            TokenWithoutTlsPolicy.require(connection.remote(), file, settings);
+            TokenWithoutTlsPolicy.require((InetSocketAddress) connection.getRemoteSocketAddress(), file, settings);
         }
         return token;
     }

@@ -9,28 +9,23 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
-/** A connection to the sidecar over {@code api.listen}, with TLS if the sidecar uses it. */
-final class SidecarTcpConnection implements BlockingConnection {
+/** Connects to the sidecar over {@code api.listen}, with TLS if the sidecar uses it. */
+final class SidecarTcpConnection {
     // A watcher.yaml may be another node's, as on a laptop or in a backup. Only this variable sends a command to
     // another machine.
     private static final String ELSEWHERE = "OUTRIDER_API_LISTEN";
 
-    private final Socket socket;
-
-    private SidecarTcpConnection(Socket socket) {
-        this.socket = socket;
-    }
+    private SidecarTcpConnection() {}
 
     /**
      * Connects to the sidecar.
      *
      * @param timeoutMillis how long to wait for each piece of the response; 0 means no limit
      */
-    static SidecarTcpConnection open(NodeSettings settings, int connectMillis, int timeoutMillis) throws IOException {
+    static Socket open(NodeSettings settings, int connectMillis, int timeoutMillis) throws IOException {
         Endpoint listen = settings.api().listen();
         InetSocketAddress address = new InetSocketAddress(listen.host(), listen.port());
         if (!address.isUnresolved() && !isOfThisMachine(address.getAddress()) && System.getenv(ELSEWHERE) == null) {
@@ -42,10 +37,9 @@ final class SidecarTcpConnection implements BlockingConnection {
             socket.connect(address, connectMillis);
             socket.setSoTimeout(timeoutMillis);
             socket.setTcpNoDelay(true);
-            return new SidecarTcpConnection(
-                    settings.api().tls().isPresent()
-                            ? secured(settings, settings.api().tls().get(), socket)
-                            : socket);
+            return settings.api().tls().isPresent()
+                    ? secured(settings, settings.api().tls().get(), socket)
+                    : socket;
         } catch (IOException | RuntimeException refused) {
             socket.close();
             throw refused;
@@ -80,25 +74,5 @@ final class SidecarTcpConnection implements BlockingConnection {
         UnusableTlsException(PemFiles.UnreadableException cause) {
             super("api.tls: " + cause.getMessage(), cause);
         }
-    }
-
-    /** Returns the address that the connection reached. */
-    InetSocketAddress remote() {
-        return (InetSocketAddress) socket.getRemoteSocketAddress();
-    }
-
-    @Override
-    public int read(byte[] into) throws IOException {
-        return socket.getInputStream().read(into);
-    }
-
-    @Override
-    public void write(byte[] bytes) throws IOException {
-        socket.getOutputStream().write(bytes);
-    }
-
-    @Override
-    public void close() throws IOException {
-        socket.close();
     }
 }

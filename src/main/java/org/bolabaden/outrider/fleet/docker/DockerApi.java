@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.docker;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.support.http.HttpExchange;
-import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.http.UnixSocket;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -193,7 +192,7 @@ public record DockerApi(Path socket) {
     private HttpExchange get(String path, int timeoutMillis) throws IOException {
         HttpExchange exchange = new HttpExchange(connect(timeoutMillis));
         try {
-            int status = exchange.send(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
+            int status = exchange.send("GET", path, Map.of("Host", "docker"), new byte[0]);
             if (status != OK) {
                 throw new IOException(socket + " answered " + status + ": "
                         + PrintableText.line(
@@ -206,9 +205,9 @@ public record DockerApi(Path socket) {
         }
     }
 
-    UnixConnection connect(int timeoutMillis) throws IOException {
+    UnixSocket connect(int timeoutMillis) throws IOException {
         try {
-            return UnixConnection.open(socket, timeoutMillis);
+            return UnixSocket.open(socket, timeoutMillis);
         } catch (IOException refused) {
             boolean denied = refused instanceof AccessDeniedException
                     || String.valueOf(refused.getMessage()).contains("ermission denied");

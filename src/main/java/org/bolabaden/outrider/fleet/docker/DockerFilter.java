@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.docker;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +12,7 @@ import java.util.stream.Gatherers;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.AtomicFile;
-import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.http.UnixSocket;
 
 /**
  * The installer's HAProxy between Traefik and Docker, which keeps refused containers from Traefik. Its other half is
@@ -23,7 +22,6 @@ import org.bolabaden.outrider.support.http.UnixConnection;
  */
 public record DockerFilter(Path directory) {
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final int PIECE = 1024;
 
     /** A command has to fit into the filter's buffer of 256 kB, and a line may have several rules. */
     private static final int LINES_IN_A_COMMAND = 16;
@@ -128,14 +126,9 @@ public record DockerFilter(Path directory) {
 
     /** Returns the rest of a reply that begins as expected. Most commands have an empty reply. */
     private String command(String command, String expected) throws IOException {
-        try (UnixConnection connection = UnixConnection.open(admin(), TIMEOUT_MILLIS)) {
-            connection.write((command + "\n").getBytes(StandardCharsets.UTF_8));
-            ByteArrayOutputStream all = new ByteArrayOutputStream();
-            byte[] piece = new byte[PIECE];
-            for (int read = connection.read(piece); read >= 0; read = connection.read(piece)) {
-                all.write(piece, 0, read);
-            }
-            String reply = all.toString(StandardCharsets.UTF_8).strip();
+        try (UnixSocket connection = UnixSocket.open(admin(), TIMEOUT_MILLIS)) {
+            connection.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
+            String reply = new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (expected.isEmpty() ? !reply.isEmpty() : !reply.startsWith(expected)) {
                 throw new IOException(
                         admin() + " answered: " + reply.lines().findFirst().orElse("nothing"));

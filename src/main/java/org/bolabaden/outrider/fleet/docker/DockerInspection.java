@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -87,7 +86,7 @@ public record DockerInspection(DockerApi docker) {
 
     private Optional<Response> get(String path) throws IOException {
         try (HttpExchange exchange = new HttpExchange(docker.connect(TIMEOUT_MILLIS))) {
-            int status = exchange.send(HttpMethod.GET, path, Map.of("Host", "docker"), new byte[0]);
+            int status = exchange.send("GET", path, Map.of("Host", "docker"), new byte[0]);
             if (status == NOT_FOUND) {
                 return Optional.empty();
             }

@@ -1,12 +1,10 @@
 package org.bolabaden.outrider.fleet.traefik;
 
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +14,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.bolabaden.outrider.support.http.BlockingConnection;
-import org.bolabaden.outrider.support.http.HttpExchange;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A kept connection to Outrider's own router in the Traefik on this machine. It is opened when needed. Not thread-safe.
+ * A kept connection to Outrider's own router in the Traefik on this machine. It is opened when needed.
  */
 final class ApiConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2_000;
@@ -29,7 +24,7 @@ final class ApiConnection implements AutoCloseable {
     private final Address address;
     private final ApiRouterCredentials credentials;
     private final SSLSocketFactory tls;
-    private @Nullable HttpExchange exchange;
+    private final KeptConnection connection = new KeptConnection(this::connect);
 
     /**
      * An entry point of Traefik, and the source address from which to connect to it.
@@ -53,78 +48,35 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    private record Streams(Socket socket) implements BlockingConnection {
-        @Override
-        public int read(byte[] into) throws IOException {
-            return socket.getInputStream().read(into);
-        }
-
-        @Override
-        public void write(byte[] bytes) throws IOException {
-            socket.getOutputStream().write(bytes);
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
-        }
-    }
-
     ApiConnection(Address address, ApiRouterCredentials credentials, SSLSocketFactory tls) {
         this.address = address;
         this.credentials = credentials;
         this.tls = tls;
     }
 
-    /**
-     * Sends a GET for a path with its query. If Traefik has closed the kept connection, the request is repeated once on
-     * a new one.
-     */
+    /** Sends a GET for a path with its query. */
     TraefikHttpClient.Response fetch(String path) throws IOException {
-        HttpExchange kept = exchange;
-        if (kept != null) {
-            try {
-                return get(kept, path);
-            } catch (TraefikHttpClient.StatusException | SocketTimeoutException failed) {
-                throw failed;
-            } catch (IOException closed) {
-                return get(connect(), path);
-            }
-        }
-        return get(connect(), path);
+        // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
+        Map<String, String> headers = Map.of(
+                "Host",
+                credentials.host(),
+                "Authorization",
+                credentials.authorization(),
+                "Accept",
+                "application/json",
+                "Accept-Encoding",
+                "gzip");
+        return connection.get(path, headers, body -> TraefikHttpClient.response(body, TraefikHttpClient.Response.NONE));
     }
 
-    private TraefikHttpClient.Response get(HttpExchange open, String path) throws IOException {
-        exchange = open;
-        try {
-            // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
-            Map<String, String> headers = Map.of(
-                    "Host",
-                    credentials.host(),
-                    "Authorization",
-                    credentials.authorization(),
-                    "Accept",
-                    "application/json",
-                    "Accept-Encoding",
-                    "gzip",
-                    "Connection",
-                    "keep-alive");
-            int status = open.send(HttpMethod.GET, path, headers, new byte[0]);
-            return TraefikHttpClient.response(status, () -> open, open::header, TraefikHttpClient.Response.NONE);
-        } catch (IOException | RuntimeException failed) {
-            close();
-            throw failed;
-        }
-    }
-
-    private HttpExchange connect() throws IOException {
+    private Socket connect() throws IOException {
         Socket plain = new Socket();
         try {
             plain.bind(new InetSocketAddress(address.source().orElse(null), 0));
             plain.connect(address.entryPoint(), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.setTcpNoDelay(true);
-            return new HttpExchange(new Streams(handshake(plain)));
+            return handshake(plain);
         } catch (IOException | RuntimeException failed) {
             plain.close();
             throw failed;
@@ -160,14 +112,6 @@ final class ApiConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        HttpExchange open = exchange;
-        exchange = null;
-        try {
-            if (open != null) {
-                open.close();
-            }
-        } catch (IOException alreadyBroken) {
-            // The socket is broken already, so there is nothing left to release.
-        }
+        connection.close();
     }
 }

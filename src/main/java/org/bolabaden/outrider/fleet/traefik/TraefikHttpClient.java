@@ -4,25 +4,26 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
-import javax.net.ssl.HttpsURLConnection;
 import org.bolabaden.outrider.support.files.CopyOnChangeOutputStream;
+import org.bolabaden.outrider.support.http.BlockingHttpClient;
+import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Fetches Traefik's metrics and the responses of its API, at most 32 MiB at once and within some seconds. */
 final class TraefikHttpClient {
-    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration BODY_TIMEOUT = Duration.ofSeconds(5);
     // The largest response holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
@@ -32,6 +33,9 @@ final class TraefikHttpClient {
     private static final Duration PRINTS_METRICS = Duration.ofMillis(5);
 
     private static final int PIECE = 4 << 10;
+
+    // Each server has a connection for its metrics and one for its API, since different threads ask for them.
+    private static final Map<String, KeptConnection> KEPT = new ConcurrentHashMap<>();
 
     private TraefikHttpClient() {}
 
@@ -74,13 +78,11 @@ final class TraefikHttpClient {
      * @throws IOException when the page cannot be read; the message says why
      */
     static Response metrics(URI url, Set<String> names, Response last) throws IOException {
-        return exchange(url, "text/plain;version=0.0.4", Map.of(), connection -> {
-            requireOk(connection.getResponseCode());
+        return get(url, "text/plain;version=0.0.4", Map.of(), body -> {
             LockSupport.parkNanos(PRINTS_METRICS.toNanos());
             CopyOnChangeOutputStream page = last.next();
-            InputStream body = connection.getInputStream();
             try (OutputStream lines = new MetricLineFilter(names, page)) {
-                copy("gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(body) : body, lines);
+                copy(isPacked(body) ? new GZIPInputStream(body) : body, lines);
             }
             return new Response(ByteBuffer.wrap(page.bytes()), false, Optional.empty());
         });
@@ -88,46 +90,19 @@ final class TraefikHttpClient {
 
     /** Fetches a response of the API. If its body is that of the last response, the two share their bytes. */
     static Response json(URI url, Map<String, String> headers, Response last) throws IOException {
-        return exchange(
-                url,
-                "application/json",
-                headers,
-                connection -> response(
-                        connection.getResponseCode(),
-                        connection::getInputStream,
-                        name -> Optional.ofNullable(connection.getHeaderField(name)),
-                        last));
+        return get(url, "application/json", headers, body -> response(body, last));
     }
 
-    private interface ResponseReader {
-        Response read(HttpURLConnection connection) throws IOException;
-    }
-
-    /** The JDK keeps the connection for the next request. */
-    private static Response exchange(URI url, String accept, Map<String, String> headers, ResponseReader reader)
+    private static Response get(URI url, String accept, Map<String, String> more, KeptConnection.ResponseReader reader)
             throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
-        if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(SystemTrustManager.sockets());
-        }
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setInstanceFollowRedirects(false);
-        headers.forEach(connection::setRequestProperty);
-        connection.setRequestProperty("Accept", accept);
-        try {
-            Response response = reader.read(connection);
-            connection.getInputStream().close();
-            return response;
-        } catch (IOException | RuntimeException failed) {
-            connection.disconnect();
-            throw failed;
-        }
-    }
-
-    /** Opens the body of a response. */
-    interface Body {
-        InputStream open() throws IOException;
+        Map<String, String> headers = new HashMap<>(more);
+        headers.put("Accept", accept);
+        headers.put("Host", BlockingHttpClient.authority(url));
+        return KEPT.computeIfAbsent(
+                        url.resolve("/") + accept,
+                        _ -> new KeptConnection(
+                                () -> BlockingHttpClient.open(url, SystemTrustManager::sockets, TIMEOUT)))
+                .get(BlockingHttpClient.target(url), headers, reader);
     }
 
     /** Thrown for a response whose status is not 200. */
@@ -146,19 +121,12 @@ final class TraefikHttpClient {
     }
 
     /** Reads a body to its end, and leaves it open. */
-    static Response response(int status, Body body, Function<String, Optional<String>> header, Response last)
-            throws IOException {
-        requireOk(status);
-        return new Response(
-                ByteBuffer.wrap(read(body.open(), last)),
-                header.apply("Content-Encoding").equals(Optional.of("gzip")),
-                header.apply("X-Next-Page"));
+    static Response response(HttpExchange body, Response last) throws IOException {
+        return new Response(ByteBuffer.wrap(read(body, last)), isPacked(body), body.header("X-Next-Page"));
     }
 
-    private static void requireOk(int status) throws StatusException {
-        if (status != HttpURLConnection.HTTP_OK) {
-            throw new StatusException(status);
-        }
+    private static boolean isPacked(HttpExchange body) {
+        return body.values("Content-Encoding").contains("gzip");
     }
 
     private static byte[] read(InputStream in, Response last) throws IOException {

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.report.frontdoor;
 
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -17,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorResult.Kind;
-import org.bolabaden.outrider.support.http.BlockingConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;
+import org.bolabaden.outrider.support.http.SocketDeadline;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -117,8 +116,8 @@ final class FrontDoorClient {
         try {
             return switch (probe.scheme()) {
                 case TCP -> hold(socket);
-                case HTTP -> send(socket, probe);
-                case HTTPS -> send(secured(socket, probe.host()), probe);
+                case HTTP -> send(socket, socket, probe);
+                case HTTPS -> send(socket, secured(socket, probe.host()), probe);
             };
         } catch (SocketTimeoutException late) {
             return Reply.without(Kind.SILENT, "gets no answer in " + PAGE_TIMEOUT.toSeconds() + " s");
@@ -156,19 +155,21 @@ final class FrontDoorClient {
         return TLS.secure(plain, host);
     }
 
-    private static Reply send(Socket socket, FrontDoorProbe probe) throws IOException {
-        try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(PAGE_TIMEOUT)))) {
-            Map<String, String> headers = new HashMap<>(probe.headers());
-            headers.putAll(Map.of("Host", probe.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
-            HttpMethod method = probe.path().equals(WHOLE_SERVER) ? HttpMethod.OPTIONS : HttpMethod.GET;
-            int status = exchange.send(method, probe.path(), headers, new byte[0]);
-            return new Reply(
-                    FrontDoorResult.of(probe, status, exchange::header, status >= 400 ? start(exchange) : ""),
-                    exchange.header("Location")
-                            .filter(_ -> status / 100 == 3)
-                            .flatMap(location ->
-                                    RedirectFollower.follow(probe, location, exchange.values("Set-Cookie"))));
-        }
+    private static Reply send(Socket plain, Socket socket, FrontDoorProbe probe) throws IOException {
+        // The caller closes the plain socket. Closing TLS would wait for the proxy.
+        return SocketDeadline.within(Deadline.after(PAGE_TIMEOUT), plain, () -> send(new HttpExchange(socket), probe));
+    }
+
+    private static Reply send(HttpExchange exchange, FrontDoorProbe probe) throws IOException {
+        Map<String, String> headers = new HashMap<>(probe.headers());
+        headers.putAll(Map.of("Host", probe.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
+        String method = probe.path().equals(WHOLE_SERVER) ? "OPTIONS" : "GET";
+        int status = exchange.send(method, probe.path(), headers, new byte[0]);
+        return new Reply(
+                FrontDoorResult.of(probe, status, exchange::header, status >= 400 ? start(exchange) : ""),
+                exchange.header("Location")
+                        .filter(_ -> status / 100 == 3)
+                        .flatMap(location -> RedirectFollower.follow(probe, location, exchange.values("Set-Cookie"))));
     }
 
     private static String start(HttpExchange body) {
@@ -176,28 +177,6 @@ final class FrontDoorClient {
             return new String(body.readNBytes(BODY_BYTES), StandardCharsets.UTF_8);
         } catch (IOException brokenOff) {
             return "";
-        }
-    }
-
-    /** A connection with one deadline for all its reads. */
-    private record Timed(Socket socket, Deadline deadline) implements BlockingConnection {
-        @Override
-        public int read(byte[] into) throws IOException {
-            if (deadline.hasPassed()) {
-                throw new SocketTimeoutException();
-            }
-            socket.setSoTimeout((int) deadline.remaining().toMillis() + 1);
-            return socket.getInputStream().read(into);
-        }
-
-        @Override
-        public void write(byte[] bytes) throws IOException {
-            socket.getOutputStream().write(bytes);
-        }
-
-        @Override
-        public void close() {
-            // The caller closes the plain socket. Closing TLS would wait for the proxy.
         }
     }
 }

@@ -1,12 +1,13 @@
 package org.bolabaden.outrider.support.http;
 
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.URL;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +26,6 @@ import org.bolabaden.outrider.support.time.Deadline;
  * libraries that would use {@code java.net.http}, which tries only the first address of a name.
  */
 public final class BlockingHttpClient {
-    private static final int HTTP = 80;
-    private static final int HTTPS = 443;
 
     private final Supplier<SSLSocketFactory> tls;
     private final int maxBodyBytes;
@@ -72,30 +71,47 @@ public final class BlockingHttpClient {
         if (url.getHost() == null) {
             throw new IOException("the URL has no valid host");
         }
-        boolean secure = "https".equalsIgnoreCase(url.getScheme());
-        String host = HostResolver.withoutBrackets(url.getHost());
-        int port = url.getPort() >= 0 ? url.getPort() : secure ? HTTPS : HTTP;
-        try (Socket plain = BlockingHappyEyeballs.connect(
-                local.map(Endpoint::host).orElse(host),
-                local.map(Endpoint::port).orElse(port),
-                lastGood,
-                deadline)) {
+        try (Socket plain = local.isPresent()
+                ? BlockingHappyEyeballs.connect(local.get().host(), local.get().port(), lastGood, deadline)
+                : connect(url, lastGood, deadline)) {
             lastGood = Optional.of(plain.getInetAddress());
-            plain.setTcpNoDelay(true);
-            // A socket's own timeout covers neither writing nor a server that sends byte by byte.
-            Thread limit = Thread.ofPlatform().name("http-deadline").daemon().start(() -> closeAt(deadline, plain));
-            try {
-                return exchange(secure ? secured(plain, host, local.isEmpty()) : plain, method, url, headers, body);
-            } catch (IOException failed) {
-                throw deadline.hasPassed() ? new SocketTimeoutException("no answer in time") : failed;
-            } finally {
-                limit.interrupt();
-            }
+            return SocketDeadline.within(
+                    deadline,
+                    plain,
+                    () -> exchange(secured(plain, url, tls, local.isEmpty()), method, url, headers, body));
         }
     }
 
-    private Socket secured(Socket plain, String host, boolean checksName) throws IOException {
-        SSLSocket socket = (SSLSocket) tls.get().createSocket(plain, host, plain.getPort(), true);
+    /** Connects to the URL's server for a caller that keeps the connection. Each read waits for that time at most. */
+    public static Socket open(URI url, Supplier<SSLSocketFactory> tls, Duration timeout) throws IOException {
+        Socket plain = connect(url, Optional.empty(), Deadline.after(timeout));
+        try {
+            plain.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+            return secured(plain, url, tls, true);
+        } catch (IOException | RuntimeException failed) {
+            plain.close();
+            throw failed;
+        }
+    }
+
+    private static Socket connect(URI url, Optional<InetAddress> first, Deadline deadline) throws IOException {
+        URL server = url.toURL();
+        return BlockingHappyEyeballs.connect(
+                host(url), server.getPort() < 0 ? server.getDefaultPort() : server.getPort(), first, deadline);
+    }
+
+    /** A URI has no host if that has an underscore, as a container's name may. */
+    private static String host(URI url) throws IOException {
+        return HostResolver.withoutBrackets(url.toURL().getHost());
+    }
+
+    /** Adds TLS if the URL asks for it. */
+    private static Socket secured(Socket plain, URI url, Supplier<SSLSocketFactory> tls, boolean checksName)
+            throws IOException {
+        if (!"https".equalsIgnoreCase(url.getScheme())) {
+            return plain;
+        }
+        SSLSocket socket = (SSLSocket) tls.get().createSocket(plain, host(url), plain.getPort(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(checksName ? "HTTPS" : null);
         socket.setSSLParameters(parameters);
@@ -103,44 +119,25 @@ public final class BlockingHttpClient {
         return socket;
     }
 
+    /** Returns the Host header for a URL. */
+    public static String authority(URI url) {
+        return url.getRawAuthority().replaceFirst(".*@", "");
+    }
+
+    /** Returns a URL's path with its query. */
+    public static String target(URI url) {
+        return (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
+                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+    }
+
     private Response exchange(Socket socket, String method, URI url, Map<String, String> headers, byte[] body)
             throws IOException {
         Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         all.putAll(headers);
-        all.put("Host", url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
-        String target = (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
-                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
-        try (HttpExchange exchange = new HttpExchange(new SocketBytes(socket))) {
-            int status = exchange.send(HttpMethod.valueOf(method), target, all, body);
+        all.put("Host", authority(url));
+        try (HttpExchange exchange = new HttpExchange(socket)) {
+            int status = exchange.send(method, target(url), all, body);
             return new Response(status, exchange.headers(), ByteBuffer.wrap(exchange.readNBytes(maxBodyBytes)));
-        }
-    }
-
-    private static void closeAt(Deadline deadline, Socket socket) {
-        try {
-            while (!deadline.hasPassed()) {
-                Thread.sleep(deadline.remaining());
-            }
-            socket.close();
-        } catch (InterruptedException | IOException ended) {
-            // The call has ended, and closes the socket itself.
-        }
-    }
-
-    private record SocketBytes(Socket socket) implements BlockingConnection {
-        @Override
-        public int read(byte[] into) throws IOException {
-            return socket.getInputStream().read(into);
-        }
-
-        @Override
-        public void write(byte[] bytes) throws IOException {
-            socket.getOutputStream().write(bytes);
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
         }
     }
 }

@@ -1,51 +1,56 @@
 package org.bolabaden.outrider.support.http;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObject;
-import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpStatus;
+import org.apache.hc.core5.http.MalformedChunkCodingException;
+import org.apache.hc.core5.http.MessageConstraintException;
+import org.apache.hc.core5.http.TruncatedChunkException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.MessageSupport;
 
 /**
- * An HTTP/1.1 request and its response, whose body is read as a stream. Netty's codec does the parsing. On a kept
- * connection, the next request may follow once the body has been read to its end.
+ * An HTTP/1.1 request and its response, whose body is read as a stream. HttpCore speaks the protocol. The caller brings
+ * the socket, since each has its own rules for addresses and TLS. On a kept connection, the next request may follow once
+ * the body has been read to its end.
  */
 public final class HttpExchange extends InputStream {
-    private static final int PIECE = 8_192;
+    private static final int MAX_LINE = 8_192;
+    private static final int MAX_HEADERS = 200;
+    // The library's messages quote the server, which may repeat a secret.
+    private static final String INVALID = "Invalid Http response";
 
-    private final BlockingConnection connection;
-    private final EmbeddedChannel codec = new EmbeddedChannel();
-    private final byte[] piece = new byte[PIECE];
-    private byte[] content = new byte[0];
-    private int at;
-    private boolean answered;
-    private HttpHeaders headers = EmptyHttpHeaders.INSTANCE;
-    private boolean ended;
+    private final Socket socket;
+    private final DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(
+            Http1Config.custom()
+                    .setMaxLineLength(MAX_LINE)
+                    .setMaxHeaderCount(MAX_HEADERS)
+                    .build(),
+            null,
+            StandardCharsets.ISO_8859_1.newEncoder().onUnmappableCharacter(CodingErrorAction.REPLACE));
+    private final Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final byte[] octet = new byte[1];
+    private InputStream content = InputStream.nullInputStream();
 
-    public HttpExchange(BlockingConnection connection) {
-        this.connection = connection;
-        // Heap buffers are used, so they need not be released.
-        codec.config().setAllocator(new UnpooledByteBufAllocator(false, true));
-        codec.pipeline().addLast(new HttpClientCodec());
+    /** Takes a connected socket over. */
+    public HttpExchange(Socket socket) {
+        this.socket = socket;
     }
 
     /**
@@ -53,100 +58,84 @@ public final class HttpExchange extends InputStream {
      * unless the given headers say otherwise.
      *
      * @return the response's status; its body can then be read from this stream
+     * @throws IllegalArgumentException if the path has a space or a control character
      */
-    public int send(HttpMethod method, String path, Map<String, String> headers, byte[] body) throws IOException {
-        answered = false;
-        ended = false;
-        FullHttpRequest request =
-                new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path, Unpooled.wrappedBuffer(body));
-        request.headers().set(HttpHeaderNames.CONNECTION, "close");
-        headers.forEach(request.headers()::set);
-        if (!method.equals(HttpMethod.GET)) {
-            request.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.length);
+    public int send(String method, String path, Map<String, String> headers, byte[] body) throws IOException {
+        if (path.chars().anyMatch(c -> c <= ' ')) {
+            throw new IllegalArgumentException("a path with a space or a control character");
         }
-        codec.writeOutbound(request);
-        ByteBuf whole = Unpooled.buffer();
-        for (ByteBuf part = codec.readOutbound(); part != null; part = codec.readOutbound()) {
-            whole.writeBytes(part);
+        String target = new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        ClassicHttpRequest request = new BasicClassicHttpRequest(method, null, null, target);
+        request.setHeader("Connection", "close");
+        headers.forEach(request::setHeader);
+        if (!method.equals("GET")) {
+            request.setHeader("Content-Length", body.length);
+            request.setEntity(new ByteArrayEntity(body, null));
         }
-        connection.write(ByteBufUtil.getBytes(whole));
-        if (next() instanceof HttpResponse response && response.decoderResult().isSuccess()) {
-            answered = true;
-            this.headers = response.headers();
-            return response.status().code();
+        try {
+            connection.bind(socket);
+            connection.sendRequestHeader(request);
+            if (request.getEntity() != null) {
+                connection.sendRequestEntity(request);
+            }
+            connection.flush();
+            return receive(method);
+        } catch (HttpException | MessageConstraintException other) {
+            throw new IOException(INVALID);
         }
-        throw new IOException("Invalid Http response");
+    }
+
+    private int receive(String method) throws IOException, HttpException {
+        ClassicHttpResponse response = connection.receiveResponseHeader();
+        while (response.getCode() == HttpStatus.SC_CONTINUE || response.getCode() == HttpStatus.SC_EARLY_HINTS) {
+            response = connection.receiveResponseHeader();
+        }
+        headers.clear();
+        for (Header header : response.getHeaders()) {
+            headers.computeIfAbsent(header.getName(), _ -> new ArrayList<>()).add(header.getValue());
+        }
+        content = InputStream.nullInputStream();
+        if (MessageSupport.canResponseHaveBody(method, response)) {
+            connection.receiveResponseEntity(response);
+            content = response.getEntity().getContent();
+        }
+        return response.getCode();
     }
 
     /** Returns a header of the response. */
     public Optional<String> header(String name) {
-        return Optional.ofNullable(headers.get(name));
+        return values(name).stream().findFirst();
     }
 
     /** Returns each value of a header that the response may repeat. */
     public List<String> values(String name) {
-        return headers.getAll(name);
+        return headers.getOrDefault(name, List.of());
     }
 
     /** Returns all headers of the response, by names that are compared without regard to case. */
     Map<String, List<String>> headers() {
-        Map<String, List<String>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        headers.names().forEach(name -> all.put(name, headers.getAll(name)));
-        return all;
-    }
-
-    /** Reads the next part of the response: its headers, or a piece of its body. */
-    private HttpObject next() throws IOException {
-        HttpObject next = codec.readInbound();
-        while (next == null) {
-            int read = connection.read(piece);
-            if (read >= 0) {
-                codec.writeInbound(Unpooled.copiedBuffer(piece, 0, read));
-            } else if (!codec.finish()) {
-                throw new IOException(answered ? "Premature EOF" : "Unexpected end of file from server");
-            }
-            next = codec.readInbound();
-        }
-        return next;
-    }
-
-    /** Returns whether the response's body has more bytes. */
-    private boolean more() throws IOException {
-        while (at == content.length && !ended) {
-            HttpObject next = next();
-            if (next instanceof HttpContent part && part.decoderResult().isSuccess()) {
-                content = ByteBufUtil.getBytes(part.content());
-                at = 0;
-                ended = part instanceof LastHttpContent;
-            } else {
-                throw new IOException("Invalid Http response");
-            }
-            ReferenceCountUtil.release(next);
-        }
-        return at < content.length;
+        return headers;
     }
 
     @Override
     public int read() throws IOException {
-        return more() ? content[at++] & 0xff : -1;
+        return read(octet, 0, 1) < 0 ? -1 : octet[0] & 0xff;
     }
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        if (length == 0) {
-            return 0;
+        try {
+            return length == 0 ? 0 : content.read(into, offset, length);
+        } catch (ConnectionClosedException | TruncatedChunkException cut) {
+            throw new IOException("Premature EOF");
+        } catch (MalformedChunkCodingException | MessageConstraintException other) {
+            throw new IOException(INVALID);
         }
-        if (!more()) {
-            return -1;
-        }
-        int taken = Math.min(length, content.length - at);
-        System.arraycopy(content, at, into, offset, taken);
-        at += taken;
-        return taken;
     }
 
+    /** Closes the socket without reading the rest of the body. */
     @Override
     public void close() throws IOException {
-        connection.close();
+        socket.close();
     }
 }

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.endtoend.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.support.http.HttpExchange;
-import org.bolabaden.outrider.support.http.UnixConnection;
+import org.bolabaden.outrider.support.http.UnixSocket;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -203,8 +202,8 @@ class RefusedContainersIT {
     }
 
     private static int statusOfVolumes(Path socket) throws IOException {
-        try (HttpExchange exchange = new HttpExchange(UnixConnection.open(socket, 0))) {
-            return exchange.send(HttpMethod.GET, "/volumes", Map.of("Host", "docker"), new byte[0]);
+        try (HttpExchange exchange = new HttpExchange(UnixSocket.open(socket, 0))) {
+            return exchange.send("GET", "/volumes", Map.of("Host", "docker"), new byte[0]);
         }
     }
 
