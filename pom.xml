@@ -23,6 +23,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <!-- The next release needs a later protobuf-java than Quarkus has. -->
@@ -192,6 +193,12 @@
       <!-- The messages of DNS for checks, in the same way. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-dns</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Dynamic updates and their signatures. application.properties takes its resolver out. -->
+      <groupId>dnsjava</groupId>
+      <artifactId>dnsjava</artifactId>
+      <version>${dnsjava.version}</version>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId>
@@ -715,7 +722,7 @@
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
              there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time.
              The old generation is compacted in place, since a copy would double the memory of a large registry. -->
-        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=350m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.apache.hc,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=350m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.apache.hc,--initialize-at-run-time=org.xbill.DNS,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>

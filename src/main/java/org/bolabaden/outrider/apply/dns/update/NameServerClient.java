@@ -7,15 +7,19 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.support.names.BlockingHappyEyeballs;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Update;
 
 /**
  * A client for one name server. It uses TCP, because updates and their responses do not always fit into a datagram, and
@@ -23,7 +27,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  */
 record NameServerClient(Endpoint endpoint) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final int NOTAUTH = 9;
+
     private static final Map<Integer, String> RCODES = Map.of(
             1, "FORMERR: it does not understand the message",
             2, "SERVFAIL: the server failed, its log says why",
@@ -42,33 +46,30 @@ record NameServerClient(Endpoint endpoint) {
     }
 
     /** Queries the records of a name and type. */
-    DnsMessageCodec.Response query(String name, int type, Optional<TsigKey> key) throws IOException {
-        return exchange(DnsMessageCodec.query(id(), name, type), key);
+    Message query(String name, int type, Optional<TsigKey> key) throws IOException {
+        Message query = Message.newQuery(Record.newRecord(DnsRecords.name(name), type, DClass.IN));
+        query.getHeader().unsetFlag(Flags.RD);
+        return exchange(query, key);
     }
 
-    /** Sends a dynamic update for a zone. */
-    DnsMessageCodec.Response update(
-            String zone, List<DnsResourceRecord> prerequisites, List<DnsResourceRecord> changes, Optional<TsigKey> key)
-            throws IOException {
-        return exchange(DnsMessageCodec.update(id(), zone, prerequisites, changes), key);
+    /** Sends a dynamic update, and returns the response code. */
+    int update(Update update, Optional<TsigKey> key) throws IOException {
+        return exchange(update, key).getRcode();
     }
 
-    private static int id() {
-        return ThreadLocalRandom.current().nextInt(0x10000);
-    }
-
-    private DnsMessageCodec.Response exchange(byte[] message, Optional<TsigKey> key) throws IOException {
+    private Message exchange(Message request, Optional<TsigKey> key) throws IOException {
         try (Socket socket = BlockingHappyEyeballs.connect(
                 endpoint.host(), endpoint.port(), Optional.empty(), Deadline.after(DEADLINE))) {
             socket.setSoTimeout((int) DEADLINE.toMillis());
-            if (key.isEmpty()) {
-                return send(socket, message);
+            key.ifPresent(known -> known.signer().apply(request, null));
+            byte[] bytes = send(socket, request.toWire());
+            Message response = read(bytes);
+            if (response.getHeader().getID() != request.getHeader().getID()) {
+                throw new IOException("the DNS response does not match the query");
             }
-            TsigKey.Signed signed = key.get().sign(message, System.currentTimeMillis() / 1_000);
-            DnsMessageCodec.Response response = send(socket, signed.bytes().array());
             // An error about the key itself has no signature that could be verified.
-            if (response.rcode() != NOTAUTH || !response.tsig().isEmpty()) {
-                key.get().verify(response, signed.mac(), System.currentTimeMillis() / 1_000);
+            if (key.isPresent() && (response.getRcode() != Rcode.NOTAUTH || response.getTSIG() != null)) {
+                key.get().verify(response, bytes, request);
             }
             return response;
         } catch (SocketTimeoutException late) {
@@ -76,21 +77,27 @@ record NameServerClient(Endpoint endpoint) {
         } catch (SocketException | EOFException | UnknownHostException gone) {
             // All these failures get the same message, so that the outage is reported only once.
             throw new IOException("it cannot be reached over TCP; start it, or correct dns.server", gone);
-        } catch (BufferUnderflowException cut) {
-            throw new IOException("the DNS response is truncated", cut);
         }
     }
 
-    private static DnsMessageCodec.Response send(Socket socket, byte[] message) throws IOException {
-        socket.getOutputStream().write(new DnsWireFormat().sized(message).toBytes());
+    /** dnsjava's own transport would keep a thread, and try one address. */
+    private static byte[] send(Socket socket, byte[] message) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Short.BYTES + message.length)
+                        .putShort((short) message.length)
+                        .put(message)
+                        .array());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] response = new byte[in.readUnsignedShort()];
         in.readFully(response);
-        DnsMessageCodec.Response read = DnsMessageCodec.read(response);
-        int id = ((message[0] & 0xff) << 8) | (message[1] & 0xff);
-        if (read.id() != id) {
-            throw new IOException("the DNS response does not match the query");
+        return response;
+    }
+
+    static Message read(byte[] response) throws IOException {
+        try {
+            return new Message(response);
+        } catch (IOException | RuntimeException malformed) {
+            throw new IOException("the DNS response is malformed", malformed);
         }
-        return read;
     }
 }

@@ -1,13 +1,18 @@
 package org.bolabaden.outrider.apply.dns.update;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /** Adds and removes TXT records by dynamic updates (RFC 2136), in any zone of the server. */
 final class Rfc2136TxtRecords implements TxtRecordClient {
@@ -42,16 +47,15 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         List<String> candidates = new ArrayList<>(CloudflareZone.above(name));
         candidates.add(name.substring(name.lastIndexOf('.') + 1));
         for (String candidate : candidates) {
-            DnsMessageCodec.Response response = server.query(candidate, DnsResourceRecord.SOA, key());
-            boolean apex = response.authoritative()
-                    && response.answers().stream()
-                            .anyMatch(record -> record.type() == DnsResourceRecord.SOA
-                                    && record.name().equals(candidate));
+            Message response = server.query(candidate, Type.SOA, key());
+            boolean authoritative = response.getHeader().getFlag(Flags.AA);
+            boolean apex = authoritative
+                    && !DnsRecords.answers(response, candidate, Type.SOA).isEmpty();
             if (apex && referred.isPresent()) {
                 throw ZoneException.foreign(referred.get() + " is delegated to other name servers");
             } else if (apex || candidate.equals(settings.zone())) {
                 return candidate;
-            } else if (!response.authoritative()) {
+            } else if (!authoritative) {
                 referred = Optional.of(candidate);
             }
         }
@@ -63,10 +67,11 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         try {
             DynamicUpdateClient zone = open(text.name());
             new WildcardPreservingCnames(zone).add(text);
+            Update update = zone.begin();
             // Require that the name is no CNAME. The server would otherwise ignore the record and still report success.
-            if (!zone.update(
-                    List.of(DnsResourceRecord.absent(text.name(), DnsResourceRecord.CNAME)),
-                    List.of(DnsResourceRecord.text(text.name(), text.value(), TTL)))) {
+            update.absent(DnsRecords.name(text.name()), Type.CNAME);
+            update.add(DnsRecords.text(text.name(), text.value(), TTL));
+            if (!zone.update(update)) {
                 throw new IOException(text.name()
                         + " is a CNAME, which Outrider does not follow; delete it, or use the ACME client lego"
                         + " (docs/certificates.md#wildcards-at-any-dns-provider)");
@@ -80,9 +85,9 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
     public void remove(Text text) throws ZoneException {
         try {
             DynamicUpdateClient zone = open(text.name());
-            zone.update(
-                    List.of(),
-                    List.of(DnsResourceRecord.text(text.name(), text.value(), 0).removed()));
+            Update update = zone.begin();
+            update.delete(DnsRecords.text(text.name(), text.value(), 0));
+            zone.update(update);
             new WildcardPreservingCnames(zone).remove(text);
         } catch (IOException failed) {
             throw failure(failed);
@@ -98,8 +103,10 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
         try {
             DynamicUpdateClient zone = open(name);
             List<String> all = new ArrayList<>();
-            for (DnsResourceRecord record : zone.query(zone.zone(), DnsResourceRecord.NS)) {
-                String host = record.text();
+            for (Record record : zone.query(zone.zone(), Type.NS)) {
+                String host = record instanceof NSRecord at
+                        ? at.getTarget().canonicalize().toString(true)
+                        : "";
                 all.add(
                         host.endsWith("." + zone.zone()) || host.endsWith("." + settings.zone())
                                 ? address(zone, host)
@@ -113,10 +120,8 @@ final class Rfc2136TxtRecords implements TxtRecordClient {
 
     /** Resolves a name server inside the zone by asking the zone's own primary, which has the current address. */
     private static String address(DynamicUpdateClient zone, String host) throws IOException {
-        List<DnsResourceRecord> found = zone.query(host, DnsResourceRecord.A);
-        return found.isEmpty()
-                ? host
-                : InetAddress.getByAddress(found.getFirst().data().array()).getHostAddress();
+        List<Record> found = zone.query(host, Type.A);
+        return found.isEmpty() ? host : DnsRecords.address(found.getFirst()).getHostAddress();
     }
 
     private DynamicUpdateClient open(String name) throws IOException, ZoneException {

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.apply.dns.update;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +16,11 @@ import org.bolabaden.outrider.apply.dns.ZoneChange;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /**
  * A zone on a name server that accepts dynamic updates. Its records have no comments, so the owner marks are TXT
@@ -27,10 +31,9 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
 final class Rfc2136Zone implements DnsZoneClient {
     private static final String MARKS = "_outrider.";
     private static final int MAX_TEXT = 255;
-    private static final int NXDOMAIN = 3;
-    private static final int NXRRSET = 8;
+
     /** The response codes that mean that a prerequisite of an update was not met. */
-    static final Set<Integer> UNMET = Set.of(NXDOMAIN, 6, 7, NXRRSET);
+    static final Set<Integer> UNMET = Set.of(Rcode.NXDOMAIN, Rcode.YXDOMAIN, Rcode.YXRRSET, Rcode.NXRRSET);
 
     private final Rfc2136 settings;
     private final int markTtl;
@@ -39,8 +42,8 @@ final class Rfc2136Zone implements DnsZoneClient {
     private final Map<String, Sets> read = new HashMap<>();
 
     /** The records of a name as they were last read: addresses of both types, and owner marks. */
-    private record Sets(List<DnsResourceRecord> a, List<DnsResourceRecord> aaaa, List<DnsResourceRecord> marks) {
-        List<DnsResourceRecord> of(RecordType type) {
+    private record Sets(List<Record> a, List<Record> aaaa, List<Record> marks) {
+        List<Record> of(RecordType type) {
             return switch (type) {
                 case A -> a;
                 case AAAA -> aaaa;
@@ -62,22 +65,24 @@ final class Rfc2136Zone implements DnsZoneClient {
         try {
             Optional<TsigKey> key = key();
             for (String name : names) {
-                if (!own(name, DnsResourceRecord.CNAME, any -> false, key).isEmpty()) {
+                if (!own(name, Type.CNAME, any -> false, key).isEmpty()) {
                     aliases.add(name);
                     continue;
                 }
-                List<DnsResourceRecord> marks = own(
+                List<Record> marks = own(
                         marks(name),
-                        DnsResourceRecord.TXT,
-                        text -> RecordOwnerComment.read(text.text()).node().isPresent(),
+                        Type.TXT,
+                        text -> RecordOwnerComment.read(DnsRecords.text(text))
+                                .node()
+                                .isPresent(),
                         key);
                 Sets sets = new Sets(
-                        own(name, DnsResourceRecord.A, any -> !marks.isEmpty(), key),
-                        own(name, DnsResourceRecord.AAAA, any -> !marks.isEmpty(), key),
+                        own(name, Type.A, any -> !marks.isEmpty(), key),
+                        own(name, Type.AAAA, any -> !marks.isEmpty(), key),
                         marks);
                 read.put(name, sets);
                 for (RecordType type : RecordType.values()) {
-                    for (DnsResourceRecord record : sets.of(type)) {
+                    for (Record record : sets.of(type)) {
                         records.add(record(new RecordKey(name, type), record, marks));
                     }
                 }
@@ -103,32 +108,31 @@ final class Rfc2136Zone implements DnsZoneClient {
         return ZoneException.because("name server " + settings.server() + ": " + cause.getMessage());
     }
 
-    private List<DnsResourceRecord> query(String name, int type, Optional<TsigKey> key) throws IOException {
-        DnsMessageCodec.Response response = server.query(name, type, key);
-        if (response.rcode() != 0 && response.rcode() != NXDOMAIN) {
-            throw new IOException(NameServerClient.describe(response.rcode()));
+    private List<Record> query(String name, int type, Optional<TsigKey> key) throws IOException {
+        Message response = server.query(name, type, key);
+        if (response.getRcode() != 0 && response.getRcode() != Rcode.NXDOMAIN) {
+            throw new IOException(NameServerClient.describe(response.getRcode()));
         }
 
-        return response.answers().stream()
-                .filter(record -> record.type() == type && record.name().equals(name))
-                .toList();
+        return DnsRecords.answers(response, name, type);
     }
 
     /**
      * Returns the name's own records, without those that a wildcard supplies. Only an update's prerequisite can tell
      * them apart, and it is skipped if a record is certainly the name's own.
      */
-    private List<DnsResourceRecord> own(
-            String name, int type, Predicate<DnsResourceRecord> certain, Optional<TsigKey> key) throws IOException {
-        List<DnsResourceRecord> found = query(name, type, key);
+    private List<Record> own(String name, int type, Predicate<Record> certain, Optional<TsigKey> key)
+            throws IOException {
+        List<Record> found = query(name, type, key);
         if (found.isEmpty()
                 || found.stream().anyMatch(certain)
                 || name.equals("*." + settings.zone())
                 || name.equals(settings.zone())) {
             return found;
         }
-        int rcode = server.update(settings.zone(), List.of(DnsResourceRecord.required(name, type)), List.of(), key)
-                .rcode();
+        Update exists = new Update(DnsRecords.name(settings.zone()));
+        exists.present(DnsRecords.name(name), type);
+        int rcode = server.update(exists, key);
         if (rcode == 0) {
             return found;
         }
@@ -138,25 +142,17 @@ final class Rfc2136Zone implements DnsZoneClient {
         throw new IOException(NameServerClient.describe(rcode));
     }
 
-    private static ZoneRecord record(RecordKey key, DnsResourceRecord record, List<DnsResourceRecord> marks)
-            throws IOException {
-        try {
-            InetAddress address = InetAddress.getByAddress(record.data().array());
-            RecordOwnerComment mark = marks.stream()
-                    .map(DnsResourceRecord::text)
-                    .filter(text -> text.endsWith(" " + address.getHostAddress()))
-                    .sorted()
-                    .map(text -> RecordOwnerComment.read(text.substring(0, text.lastIndexOf(' '))))
-                    .filter(one -> one.node().isPresent())
-                    .findFirst()
-                    .orElse(RecordOwnerComment.NONE);
-            return new ZoneRecord(address.getHostAddress(), key, address, (int) record.ttl(), false, mark);
-        } catch (UnknownHostException odd) {
-            throw new IOException(
-                    "the DNS response is malformed: an IP address has "
-                            + record.data().array().length + " bytes, expected 4 or 16",
-                    odd);
-        }
+    private static ZoneRecord record(RecordKey key, Record record, List<Record> marks) throws IOException {
+        InetAddress address = DnsRecords.address(record);
+        RecordOwnerComment mark = marks.stream()
+                .map(DnsRecords::text)
+                .filter(text -> text.endsWith(" " + address.getHostAddress()))
+                .sorted()
+                .map(text -> RecordOwnerComment.read(text.substring(0, text.lastIndexOf(' '))))
+                .filter(one -> one.node().isPresent())
+                .findFirst()
+                .orElse(RecordOwnerComment.NONE);
+        return new ZoneRecord(address.getHostAddress(), key, address, (int) record.getTTL(), false, mark);
     }
 
     private static String marks(String name) {
@@ -173,12 +169,19 @@ final class Rfc2136Zone implements DnsZoneClient {
             throw ZoneException.conflict("this node has just changed the name's records,"
                     + " and must read the zone again before the next change");
         }
-        List<DnsResourceRecord> prerequisites = new ArrayList<>();
-        require(prerequisites, set.name(), DnsResourceRecord.type(set.type()), before.of(set.type()));
-        require(prerequisites, marks(set.name()), DnsResourceRecord.TXT, before.marks());
         try {
-            int rcode = server.update(settings.zone(), prerequisites, changes(change), key())
-                    .rcode();
+            Update update = new Update(DnsRecords.name(settings.zone()));
+            require(update, set.name(), DnsRecords.type(set.type()), before.of(set.type()));
+            require(update, marks(set.name()), Type.TXT, before.marks());
+            switch (change) {
+                case ZoneChange.Create create -> add(update, create.record());
+                case ZoneChange.Update replace -> {
+                    remove(update, replace.before());
+                    add(update, replace.record());
+                }
+                case ZoneChange.Delete delete -> remove(update, delete.record());
+            }
+            int rcode = server.update(update, key());
             if (UNMET.contains(rcode)) {
                 throw ZoneException.conflict(
                         "name server " + settings.server() + ": another node changed the zone at the same time");
@@ -191,38 +194,22 @@ final class Rfc2136Zone implements DnsZoneClient {
         }
     }
 
-    private static void require(
-            List<DnsResourceRecord> prerequisites, String name, int type, List<DnsResourceRecord> set) {
+    private static void require(Update update, String name, int type, List<Record> set) throws IOException {
         if (set.isEmpty()) {
-            prerequisites.add(DnsResourceRecord.absent(name, type));
+            update.absent(DnsRecords.name(name), type);
         }
-        set.forEach(record -> prerequisites.add(record.required()));
+        set.forEach(record -> update.present(DnsRecords.withoutTtl(record)));
     }
 
-    private List<DnsResourceRecord> changes(ZoneChange change) throws ZoneException {
-        List<DnsResourceRecord> changes = new ArrayList<>();
-        switch (change) {
-            case ZoneChange.Create create -> add(changes, create.record());
-            case ZoneChange.Update update -> {
-                remove(changes, update.before());
-                add(changes, update.record());
-            }
-            case ZoneChange.Delete delete -> remove(changes, delete.record());
-        }
-        return changes;
+    private void add(Update update, ZoneRecord record) throws IOException, ZoneException {
+        update.add(DnsRecords.address(record.key().name(), record.address(), record.ttl()));
+        update.add(DnsRecords.text(marks(record.key().name()), text(record), markTtl));
     }
 
-    private void add(List<DnsResourceRecord> changes, ZoneRecord record) throws ZoneException {
-        changes.add(DnsResourceRecord.address(record.key().name(), record.address(), record.ttl()));
-        changes.add(DnsResourceRecord.text(marks(record.key().name()), text(record), markTtl));
-    }
-
-    private void remove(List<DnsResourceRecord> changes, ZoneRecord record) throws ZoneException {
-        changes.add(DnsResourceRecord.address(record.key().name(), record.address(), 0)
-                .removed());
+    private static void remove(Update update, ZoneRecord record) throws IOException, ZoneException {
+        update.delete(DnsRecords.address(record.key().name(), record.address(), 0));
         if (record.mark().node().isPresent()) {
-            changes.add(DnsResourceRecord.text(marks(record.key().name()), text(record), 0)
-                    .removed());
+            update.delete(DnsRecords.text(marks(record.key().name()), text(record), 0));
         }
     }
 

@@ -8,6 +8,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.time.Deadline;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /**
  * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver
@@ -84,14 +88,12 @@ public record TxtPropagationWait(int port, Duration maxLag, Duration unseenWait,
     }
 
     private static boolean has(NameServerClient server, TxtRecordClient.Text text) throws IOException {
-        DnsMessageCodec.Response response = server.query(text.name(), DnsResourceRecord.TXT, Optional.empty());
+        Message response = server.query(text.name(), Type.TXT, Optional.empty());
         // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
-        if (response.rcode() != 0
-                && !NameServerClient.describe(response.rcode()).equals("NXDOMAIN")) {
-            throw new IOException(NameServerClient.describe(response.rcode()));
+        if (response.getRcode() != 0 && response.getRcode() != Rcode.NXDOMAIN) {
+            throw new IOException(NameServerClient.describe(response.getRcode()));
         }
-        return response.answers().stream()
-                .anyMatch(record ->
-                        record.type() == DnsResourceRecord.TXT && record.text().equals(text.value()));
+        return response.getSection(Section.ANSWER).stream()
+                .anyMatch(record -> DnsRecords.text(record).equals(text.value()));
     }
 }

@@ -3,6 +3,9 @@ package org.bolabaden.outrider.apply.dns.update;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.Update;
 
 /**
  * Keeps the names that a wildcard answers in DNS while a TXT record lies below them.
@@ -37,12 +40,11 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
             String target =
                     TARGET + hidden.getFirst().substring(hidden.getFirst().indexOf('.') + 1);
             try {
-                zone.update(
-                        List.of(),
-                        List.of(
-                                DnsResourceRecord.alias(name, target, TTL),
-                                DnsResourceRecord.alias("*." + name, target, TTL),
-                                mark(name, text)));
+                Update update = zone.begin();
+                update.add(DnsRecords.alias(name, target, TTL));
+                update.add(DnsRecords.alias("*." + name, target, TTL));
+                update.add(mark(name, text));
+                zone.update(update);
             } catch (IOException failed) {
                 throw new IOException(
                         "the TXT record for DNS-01 would stop " + name
@@ -57,13 +59,16 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
     /** Removes the aliases that no other text needs, from the bottom up. Call it after the text is removed. */
     void remove(TxtRecordClient.Text text) throws IOException {
         for (String name : above(text)) {
-            DnsResourceRecord mark = mark(name, text);
-            List<DnsResourceRecord> all = List.of(
-                    mark.removed(),
-                    DnsResourceRecord.allRemoved(name, DnsResourceRecord.CNAME),
-                    DnsResourceRecord.allRemoved("*." + name, DnsResourceRecord.CNAME));
-            if (marks(name).contains(mark.text()) && !zone.update(List.of(mark.required()), all)) {
-                zone.update(List.of(), List.of(mark.removed()));
+            Record mark = mark(name, text);
+            Update last = zone.begin();
+            last.present(DnsRecords.withoutTtl(mark));
+            last.delete(mark);
+            last.delete(DnsRecords.name(name), Type.CNAME);
+            last.delete(DnsRecords.name("*." + name), Type.CNAME);
+            if (marks(name).contains(DnsRecords.text(mark)) && !zone.update(last)) {
+                Update notLast = zone.begin();
+                notLast.delete(mark);
+                zone.update(notLast);
             }
         }
     }
@@ -76,22 +81,24 @@ record WildcardPreservingCnames(DynamicUpdateClient zone) {
                 .toList();
     }
 
-    private static DnsResourceRecord mark(String name, TxtRecordClient.Text text) {
-        return DnsResourceRecord.text(MARKS + name, MARK + text.value(), TTL);
+    private static Record mark(String name, TxtRecordClient.Text text) throws IOException {
+        return DnsRecords.text(MARKS + name, MARK + text.value(), TTL);
     }
 
     private List<String> marks(String name) throws IOException {
-        return zone.query(MARKS + name, DnsResourceRecord.TXT).stream()
-                .map(DnsResourceRecord::text)
+        return zone.query(MARKS + name, Type.TXT).stream()
+                .map(DnsRecords::text)
                 .filter(text -> text.startsWith(MARK))
                 .toList();
     }
 
     /** Only an update's prerequisite can tell a name's own records from those of a wildcard. */
     private boolean isAnsweredByWildcard(String name) throws IOException {
-        for (int type : List.of(DnsResourceRecord.A, DnsResourceRecord.AAAA, DnsResourceRecord.MX)) {
+        for (int type : List.of(Type.A, Type.AAAA, Type.MX)) {
             if (!zone.answers(name, type).isEmpty()) {
-                return !zone.update(List.of(DnsResourceRecord.required(name, DnsResourceRecord.ANY)), List.of());
+                Update exists = zone.begin();
+                exists.present(DnsRecords.name(name));
+                return !zone.update(exists);
             }
         }
         return false;

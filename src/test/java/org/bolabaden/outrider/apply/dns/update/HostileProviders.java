@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.dns.update;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.BufferUnderflowException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,9 @@ import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 
 /** What the keepers of a zone answer, what stands in it, and the files with our keys. */
 public final class HostileProviders {
@@ -71,18 +73,15 @@ public final class HostileProviders {
     }
 
     private static Reading message(TsigKey own, byte[] input) throws IOException {
-        DnsMessageCodec.Response response = DnsMessageCodec.read(input);
-        for (DnsResourceRecord record : response.answers()) {
-            RecordOwnerComment.read(record.text());
+        Message response = NameServerClient.read(input);
+        for (Record record : response.getSection(Section.ANSWER)) {
+            RecordOwnerComment.read(DnsRecords.text(record));
         }
         try {
-            own.verify(response, new ImmutableByteArray(""), 1);
+            own.verify(response, input, new Message());
             return Reading.taken();
         } catch (IOException unsigned) {
             return Reading.taken().telling(String.valueOf(unsigned.getMessage()));
-        } catch (BufferUnderflowException cut) {
-            // NameServerClient, which is between the two, takes it for a response that is cut off.
-            return Reading.of(false);
         }
     }
 

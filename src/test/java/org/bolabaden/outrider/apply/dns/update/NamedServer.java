@@ -16,6 +16,9 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.RunningServer;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /** A real name server with the zone example.org, which takes updates that are signed with a key of tsig-keygen. */
 public final class NamedServer implements AutoCloseable {
@@ -64,8 +67,8 @@ public final class NamedServer implements AutoCloseable {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
                 .until(() -> !new NameServerClient(new Endpoint("127.0.0.1", port))
-                        .query("ns.example.org", DnsResourceRecord.A, Optional.empty())
-                        .answers()
+                        .query("ns.example.org", Type.A, Optional.empty())
+                        .getSection(Section.ANSWER)
                         .isEmpty());
     }
 
@@ -167,11 +170,11 @@ public final class NamedServer implements AutoCloseable {
     /** The IPv4 addresses of that name, also through aliases. */
     public List<InetAddress> addresses(String name) throws IOException {
         List<InetAddress> addresses = new ArrayList<>();
-        for (DnsResourceRecord record : new NameServerClient(new Endpoint("127.0.0.1", port))
-                .query(name, DnsResourceRecord.A, Optional.empty())
-                .answers()) {
-            if (record.type() == DnsResourceRecord.A) {
-                addresses.add(InetAddress.getByAddress(record.data().array()));
+        for (Record record : new NameServerClient(new Endpoint("127.0.0.1", port))
+                .query(name, Type.A, Optional.empty())
+                .getSection(Section.ANSWER)) {
+            if (record.getType() == Type.A) {
+                addresses.add(DnsRecords.address(record));
             }
         }
         return addresses;
@@ -180,8 +183,8 @@ public final class NamedServer implements AutoCloseable {
     /** The TXT records of that name. */
     public List<String> texts(String name) throws IOException {
         return new NameServerClient(new Endpoint("127.0.0.1", port))
-                .query(name, DnsResourceRecord.TXT, Optional.empty()).answers().stream()
-                        .map(DnsResourceRecord::text)
+                .query(name, Type.TXT, Optional.empty()).getSection(Section.ANSWER).stream()
+                        .map(DnsRecords::text)
                         .toList();
     }
 

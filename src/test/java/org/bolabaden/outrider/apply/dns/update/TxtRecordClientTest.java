@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 @Tag("slow")
 class TxtRecordClientTest {
@@ -71,11 +74,11 @@ class TxtRecordClientTest {
                     .isEqualTo(List.of(1, 2).contains(steps.indexOf(step)));
         }
         assertThat(new NameServerClient(new Endpoint("127.0.0.1", server.port()))
-                        .query("shop.spf.example.org", DnsResourceRecord.A, Optional.empty())
-                        .answers())
+                        .query("shop.spf.example.org", Type.A, Optional.empty())
+                        .getSection(Section.ANSWER))
                 .as("no alias is left")
-                .extracting(DnsResourceRecord::type)
-                .containsExactly(DnsResourceRecord.A);
+                .extracting(Record::getType)
+                .containsExactly(Type.A);
     }
 
     private interface Step {
