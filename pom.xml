@@ -21,7 +21,6 @@
     <quarkus-netty.version>3.40.1.1</quarkus-netty.version>
     <vertx.version>4.5.36</vertx.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
@@ -130,7 +129,7 @@
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
-      <!-- Before Quarkus' own, whose version lacks the sender over the JDK's client. -->
+      <!-- Before Quarkus' own, which is older. -->
       <dependency>
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-bom</artifactId>
@@ -169,10 +168,6 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-logging-json</artifactId>
     </dependency>
     <dependency>
       <!-- Comes with the registry above; named because /metrics and OTLP read the meters through it. -->
@@ -250,7 +245,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
@@ -448,7 +442,6 @@
             <path>
               <groupId>info.picocli</groupId>
               <artifactId>picocli-codegen</artifactId>
-              <version>${picocli.version}</version>
             </path>
           </annotationProcessorPaths>
         </configuration>
