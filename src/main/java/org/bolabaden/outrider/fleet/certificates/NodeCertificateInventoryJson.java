@@ -1,76 +1,84 @@
 package org.bolabaden.outrider.fleet.certificates;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** Encodes a {@link NodeCertificateInventory} as part of the response of {@code /api/v1/local}. */
-public final class NodeCertificateInventoryJson {
+@RegisterForReflection(ignoreNested = false)
+public record NodeCertificateInventoryJson(List<Held> held, JsonNode orders) implements JsonRecord {
     private static final int MAX_ORDERS = 256 * 1024;
 
-    private NodeCertificateInventoryJson() {}
-
-    /** Writes the report. Equal reports give equal JSON. */
-    public static void write(NodeCertificateInventory inventory, ObjectNode json) {
-        ArrayNode held = json.putArray("held");
-        for (CertificateMetadata certificate : inventory.held()) {
-            ObjectNode written = held.addObject();
-            certificate.names().names().forEach(written.putArray("names")::add);
-            written.put("not_before", certificate.notBefore().toString())
-                    .put("not_after", certificate.notAfter().toString())
-                    .put("fingerprint", certificate.fingerprint())
-                    .put("issuers", certificate.issuers())
-                    .put("origin", certificate.origin().method().word())
-                    .put("by", certificate.origin().node().value());
+    /** An unreadable certificate is skipped, because it is no reason to refuse the peer's drains and routes. */
+    record Held(
+            List<String> names,
+            Instant notBefore,
+            Instant notAfter,
+            String fingerprint,
+            int issuers,
+            String origin,
+            String by)
+            implements SkipIfInvalidRecord {
+        static Held of(CertificateMetadata one) {
+            return new Held(
+                    one.names().names(),
+                    one.notBefore(),
+                    one.notAfter(),
+                    one.fingerprint(),
+                    one.issuers(),
+                    one.origin().method().word(),
+                    one.origin().node().value());
         }
-        json.putRawValue("orders", new RawValue(inventory.orders()));
+
+        Optional<CertificateMetadata> toMetadata() {
+            try {
+                return LowerCaseEnum.of(CertificateOrigin.Method.values(), origin)
+                        .map(method -> new CertificateMetadata(
+                                new CertificateNames(names),
+                                notBefore,
+                                notAfter,
+                                fingerprint,
+                                new CertificateOrigin(new NodeName(by), method),
+                                issuers));
+            } catch (IllegalArgumentException | DateTimeException foreign) {
+                return Optional.empty();
+            }
+        }
     }
 
-    /**
-     * Reads a report. An unreadable certificate is skipped, because it is no reason to refuse the peer's drains and
-     * routes.
-     */
+    /** Equal reports give equal JSON. */
+    public static ObjectNode write(NodeCertificateInventory inventory) {
+        return JsonRecordCodec.tree(new NodeCertificateInventoryJson(
+                inventory.held().stream().map(Held::of).toList(), new POJONode(new RawValue(inventory.orders()))));
+    }
+
+    /** Reads a report; empty if the JSON is none. */
     public static Optional<NodeCertificateInventory> read(JsonNode json) {
-        if (!json.isObject()) {
-            return Optional.empty();
-        }
-        List<CertificateMetadata> held = json.path("held")
-                .valueStream()
-                .limit(NodeCertificateInventory.MAX_HELD)
-                .flatMap(one -> metadata(one).stream())
-                .toList();
-        String orders = Optional.of(json.path("orders"))
-                .filter(JsonNode::isObject)
-                .map(JsonNode::toString)
-                .filter(text -> text.length() <= MAX_ORDERS)
-                .orElse(NodeCertificateInventory.NO_ORDERS);
-        return Optional.of(new NodeCertificateInventory(held, orders));
+        return JsonRecordCodec.readIfValid(json, NodeCertificateInventoryJson.class)
+                .map(NodeCertificateInventoryJson::toInventory);
     }
 
-    private static Optional<CertificateMetadata> metadata(JsonNode json) {
-        try {
-            return LowerCaseEnum.of(
-                            CertificateOrigin.Method.values(),
-                            json.path("origin").asText())
-                    .map(method -> new CertificateMetadata(
-                            new CertificateNames(json.path("names")
-                                    .valueStream()
-                                    .map(JsonNode::asText)
-                                    .toList()),
-                            Instant.parse(json.path("not_before").asText()),
-                            Instant.parse(json.path("not_after").asText()),
-                            json.path("fingerprint").asText(),
-                            new CertificateOrigin(new NodeName(json.path("by").asText()), method),
-                            json.path("issuers").asInt()));
-        } catch (IllegalArgumentException | DateTimeException foreign) {
-            return Optional.empty();
-        }
+    private NodeCertificateInventory toInventory() {
+        return new NodeCertificateInventory(
+                held.stream()
+                        .limit(NodeCertificateInventory.MAX_HELD)
+                        .flatMap(one -> one.toMetadata().stream())
+                        .toList(),
+                Optional.of(orders)
+                        .filter(JsonNode::isObject)
+                        .map(JsonNode::toString)
+                        .filter(text -> text.length() <= MAX_ORDERS)
+                        .orElse(NodeCertificateInventory.NO_ORDERS));
     }
 }

@@ -220,7 +220,7 @@ public record NodeReportJson(
                 report.healthyRoutes().stream().sorted().toList(),
                 report.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 report.registryVersion().map(RegistryVersion::toString),
-                report.certificates().map(held -> tree(held, NodeCertificateInventoryJson::write)),
+                report.certificates().map(NodeCertificateInventoryJson::write),
                 report.gone().equals(GoneReport.NONE)
                         ? Optional.empty()
                         : Optional.of(GoneReportJson.of(report.gone())),

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.support.json;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,6 +47,11 @@ public final class JsonRecordCodec {
                         .map(step -> step.getIndex() >= 0 ? "/" + step.getIndex() : "/" + step.getFieldName())
                         .collect(Collectors.joining()),
                 MAX_PLACE);
+    }
+
+    /** Returns the record as a tree, for a place that holds any JSON. */
+    public static ObjectNode tree(JsonRecord record) {
+        return JsonRecordObjectMapper.MAPPER.valueToTree(record);
     }
 
     /** Prints the record on one line. Equal records give equal text if their maps are sorted. */

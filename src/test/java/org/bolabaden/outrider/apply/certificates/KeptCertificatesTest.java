@@ -187,9 +187,8 @@ class KeptCertificatesTest {
 
     @Test
     void neitherTextNorReportShowsTheKey() {
-        ObjectNode json = new ObjectMapper().createObjectNode();
         NodeCertificateInventory report = new NodeCertificateInventory(List.of(shop.metadata()), "{\"ordering\":true}");
-        NodeCertificateInventoryJson.write(report, json);
+        ObjectNode json = NodeCertificateInventoryJson.write(report);
 
         assertThat(shop + " " + json)
                 .doesNotContain(shop.keyPem().lines().skip(1).findFirst().orElseThrow());

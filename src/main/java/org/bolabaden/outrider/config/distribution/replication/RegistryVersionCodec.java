@@ -1,19 +1,23 @@
 package org.bolabaden.outrider.config.distribution.replication;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
@@ -36,17 +40,7 @@ final class RegistryVersionCodec {
      * @throws IOException if it is too large for a peer to accept
      */
     static String write(RegistryVersionBundle bundle) throws IOException {
-        ObjectNode root =
-                JsonTrees.object().put("edition", bundle.version().toString()).put("source", bundle.source());
-        bundle.ancestry().ancestors().stream().map(RegistryVersion::toString).forEach(root.putArray("ancestors")::add);
-        bundle.ancestry().commanded().ifPresent(version -> root.put("commanded", version.toString()));
-        root.put("guarded", bundle.ancestry().guarded());
-        ObjectNode contents = root.putObject("files");
-        bundle.contents()
-                .forEach((name, bytes) -> contents.put(name, Base64.getEncoder().encodeToString(bytes)));
-        ObjectNode readers = root.putObject("readers");
-        bundle.readers().forEach((name, who) -> readers.put(name, who.word()));
-        byte[] json = JsonTrees.bytes(root);
+        byte[] json = JsonRecordCodec.bytes(Stored.of(bundle), false);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write(json);
@@ -69,7 +63,7 @@ final class RegistryVersionCodec {
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
             json = in.readNBytes(MAX_UNPACKED + 1);
             if (json.length <= MAX_UNPACKED) {
-                return bundle(JsonTrees.parse(json));
+                return JsonRecordCodec.read(JsonTrees.parse(json), Stored.class).toBundle();
             }
         } catch (IOException | IllegalArgumentException foreign) {
             throw new IOException(
@@ -78,30 +72,53 @@ final class RegistryVersionCodec {
         throw new IOException(TOO_LARGE);
     }
 
-    private static RegistryVersionBundle bundle(JsonNode root) {
-        SortedMap<String, byte[]> contents = new TreeMap<>();
-        root.path("files")
-                .forEachEntry(
-                        (name, bytes) -> contents.put(name, Base64.getDecoder().decode(bytes.asText())));
-        Map<String, RegistryFileReadPermission> readers = new TreeMap<>();
-        root.path("readers")
-                .forEachEntry((name, who) -> readers.put(
-                        name,
-                        LowerCaseEnum.of(RegistryFileReadPermission.values(), who.asText())
-                                .orElse(RegistryFileReadPermission.OWNER)));
-        readers.keySet().retainAll(contents.keySet());
-        return new RegistryVersionBundle(
-                RegistryVersion.parse(root.path("edition").asText()),
-                new RegistryVersionAncestry(
-                        root.path("ancestors")
-                                .valueStream()
-                                .limit(RegistryVersionAncestry.MAX_ANCESTORS)
-                                .map(one -> RegistryVersion.parse(one.asText()))
-                                .toList(),
-                        RegistryVersion.read(root.path("commanded").asText()),
-                        root.path("guarded").asBoolean()),
-                root.path("source").asText(),
-                contents,
-                readers);
+    /** The JSON of a version, in which each file's content is in base64. */
+    @RegisterForReflection
+    private record Stored(
+            String edition,
+            String source,
+            List<String> ancestors,
+            Optional<String> commanded,
+            boolean guarded,
+            Map<String, String> files,
+            Map<String, String> readers)
+            implements JsonRecord {
+        static Stored of(RegistryVersionBundle bundle) {
+            RegistryVersionAncestry ancestry = bundle.ancestry();
+            return new Stored(
+                    bundle.version().toString(),
+                    bundle.source(),
+                    ancestry.ancestors().stream().map(RegistryVersion::toString).toList(),
+                    ancestry.commanded().map(RegistryVersion::toString),
+                    ancestry.guarded(),
+                    mapped(bundle.contents(), Base64.getEncoder()::encodeToString),
+                    mapped(bundle.readers(), RegistryFileReadPermission::word));
+        }
+
+        RegistryVersionBundle toBundle() {
+            Map<String, RegistryFileReadPermission> permissions = mapped(
+                    readers,
+                    who -> LowerCaseEnum.of(RegistryFileReadPermission.values(), who)
+                            .orElse(RegistryFileReadPermission.OWNER));
+            permissions.keySet().retainAll(files.keySet());
+            return new RegistryVersionBundle(
+                    RegistryVersion.parse(edition),
+                    new RegistryVersionAncestry(
+                            ancestors.stream()
+                                    .limit(RegistryVersionAncestry.MAX_ANCESTORS)
+                                    .map(RegistryVersion::parse)
+                                    .toList(),
+                            commanded.flatMap(RegistryVersion::read),
+                            guarded),
+                    source,
+                    mapped(files, Base64.getDecoder()::decode),
+                    permissions);
+        }
+
+        private static <A, B> SortedMap<String, B> mapped(Map<String, A> byName, Function<A, B> value) {
+            SortedMap<String, B> all = new TreeMap<>();
+            byName.forEach((name, one) -> all.put(name, value.apply(one)));
+            return all;
+        }
     }
 }

@@ -1,8 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.files.UnknownJsonKeys;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -18,165 +23,181 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * Writes and reads {@link PassthroughReport} as JSON. An invalid entry is left out, and a claim that is not understood
  * counts as not shared.
  */
-public final class PassthroughReportJson {
+@RegisterForReflection(ignoreNested = false)
+public record PassthroughReportJson(
+        List<JsonNode> claims,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Stopped> stopped,
+        long serial,
+        long retired,
+        List<Lease> asked,
+        List<Lease> ending,
+        List<Lease> granted)
+        implements JsonRecord {
     private static final int MAX = 50_000;
     private static final int HIGHEST_PORT = 65_535;
-    private static final Set<String> CLAIM_KEYS = Set.of(
-            "host",
-            "port",
-            "kind",
-            "standing",
-            "router",
-            "condition",
-            "priority",
-            "entry_point",
-            "internal",
-            "since",
-            "notes");
+    private static final Set<String> CLAIM_KEYS =
+            Set.of("host port kind standing router condition priority entry_point internal since".split(" "));
 
-    private PassthroughReportJson() {}
-
-    public static void write(PassthroughReport report, ObjectNode into) {
-        ArrayNode claims = into.putArray("claims");
-        report.claims().forEach(route -> write(route, write(route.name(), claims)));
-        report.stopped()
-                .forEach(one -> write(one.name(), into.withArrayProperty("stopped"))
-                        .put("kind", word(one.kind()))
-                        .put("priority", one.priority())
-                        .put("since", one.since().toEpochMilli())
-                        .put("gone", one.gone().toEpochMilli()));
-        write(report.leases(), into);
-    }
-
-    private static void write(PassthroughRoute route, ObjectNode into) {
-        into.put("kind", word(route.kind()))
-                .put("standing", word(route.state()))
-                .put("router", route.router())
-                .put("condition", route.condition())
-                .put("priority", route.priority())
-                .put("entry_point", route.entryPoint())
-                .put("internal", route.internal())
-                .put("since", route.since().toEpochMilli());
-        route.accessControl()
-                .forEach(control -> into.withObjectProperty("notes")
-                        .withArrayProperty("guards")
-                        .add(control));
-        if (route.copyPolicy().isSaid()) {
-            into.withObjectProperty("notes").put("copies", route.copyPolicy().word());
+    record Claim(
+            String host,
+            int port,
+            String kind,
+            String standing,
+            String router,
+            String condition,
+            int priority,
+            String entryPoint,
+            boolean internal,
+            long since,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) JsonNode notes)
+            implements JsonRecord {
+        static JsonNode write(PassthroughRoute route) {
+            return JsonRecordCodec.tree(new Claim(
+                    route.name().host(),
+                    route.name().port(),
+                    word(route.kind()),
+                    word(route.state()),
+                    route.router(),
+                    route.condition(),
+                    route.priority(),
+                    route.entryPoint(),
+                    route.internal(),
+                    route.since().toEpochMilli(),
+                    JsonRecordCodec.tree(Notes.of(route))));
         }
-        if (!route.paths().equals(MisdirectedRequestMatcher.WHOLE_HOST)) {
-            ArrayNode paths = into.withObjectProperty("notes").putArray("paths");
-            route.paths()
-                    .forEach(one ->
-                            paths.addObject().put("condition", one.condition()).put("priority", one.priority()));
+
+        static Optional<PassthroughRoute> read(JsonNode json) {
+            return JsonRecordCodec.readIfValid(json, Claim.class)
+                    .filter(claim -> isName(claim.host, claim.port))
+                    .map(claim -> claim.toRoute(
+                            UnknownJsonKeys.beyond(json, CLAIM_KEYS).isEmpty()));
+        }
+
+        private PassthroughRoute toRoute(boolean hasKnownKeys) {
+            Optional<PassthroughRoute.Kind> known = constant(kind, PassthroughRoute.Kind.values());
+            boolean understood = known.isPresent() && TcpRuleExtraMatchers.canBe(condition) && hasKnownKeys;
+            Notes noted = JsonRecordCodec.readIfValid(notes, Notes.class).orElse(Notes.NONE);
+            return new PassthroughRoute(
+                    new PassthroughName(host, port),
+                    known.orElse(PassthroughRoute.Kind.TCP),
+                    constant(standing, PassthroughRoute.State.values())
+                            .filter(state -> understood || state == PassthroughRoute.State.OWN)
+                            .orElse(PassthroughRoute.State.KEPT),
+                    PrintableText.text(router),
+                    understood ? condition : "",
+                    priority,
+                    PrintableText.text(entryPoint),
+                    internal,
+                    Instant.ofEpochMilli(since),
+                    noted.guards.stream().map(PrintableText::text).toList(),
+                    CopyPolicy.reported(noted.copies),
+                    MisdirectedRequestMatcher.orWholeHost(noted.paths.stream()
+                            .map(one -> new MisdirectedRequestMatcher(
+                                    one.condition, one.priority.orElse(Integer.MAX_VALUE)))
+                            .toList()));
         }
     }
 
-    static void write(PassthroughLeases leases, ObjectNode into) {
-        into.put("serial", leases.serial()).put("retired", leases.retired());
-        write(leases.requested(), into.putArray("asked"));
-        write(leases.ending(), into.putArray("ending"));
-        write(leases.granted(), into.putArray("granted"));
+    /** What a release may ignore of a claim. */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    record Notes(List<String> guards, String copies, List<Requests> paths) implements JsonRecord {
+        static final Notes NONE = new Notes(List.of(), "", List.of());
+
+        static Notes of(PassthroughRoute route) {
+            return new Notes(
+                    route.accessControl(),
+                    route.copyPolicy().isSaid() ? route.copyPolicy().word() : "",
+                    route.paths().equals(MisdirectedRequestMatcher.WHOLE_HOST)
+                            ? List.of()
+                            : route.paths().stream()
+                                    .map(one -> new Requests(one.condition(), Optional.of(one.priority())))
+                                    .toList());
+        }
     }
 
-    private static void write(List<PassthroughLease> leases, ArrayNode into) {
-        leases.forEach(lease -> write(lease.name(), into)
-                .put("node", lease.node().value())
-                .put("id", lease.id())
-                .put("depth", lease.depth()));
+    record Requests(String condition, Optional<Integer> priority) implements JsonRecord {}
+
+    record Stopped(String host, int port, String kind, int priority, long since, long gone)
+            implements SkipIfInvalidRecord {
+        static Stopped of(PassthroughReservation one) {
+            return new Stopped(
+                    one.name().host(),
+                    one.name().port(),
+                    word(one.kind()),
+                    one.priority(),
+                    one.since().toEpochMilli(),
+                    one.gone().toEpochMilli());
+        }
+
+        PassthroughReservation toReservation() {
+            return new PassthroughReservation(
+                    new PassthroughName(host, port),
+                    constant(kind, PassthroughRoute.Kind.values()).orElse(PassthroughRoute.Kind.TCP),
+                    priority,
+                    Instant.ofEpochMilli(since),
+                    Instant.ofEpochMilli(gone));
+        }
     }
 
-    private static ObjectNode write(PassthroughName name, ArrayNode into) {
-        return into.addObject().put("host", name.host()).put("port", name.port());
+    record Lease(String host, int port, String node, long id, long depth) implements SkipIfInvalidRecord {
+        static List<Lease> of(List<PassthroughLease> leases) {
+            return leases.stream()
+                    .map(one -> new Lease(
+                            one.name().host(), one.name().port(), one.node().value(), one.id(), one.depth()))
+                    .toList();
+        }
+
+        static List<PassthroughLease> valid(List<Lease> leases) {
+            return leases.stream()
+                    .filter(one -> isName(one.host, one.port) && HostName.isValid(one.node))
+                    .limit(MAX)
+                    .map(one -> new PassthroughLease(
+                            new PassthroughName(one.host, one.port),
+                            new NodeName(one.node),
+                            one.id,
+                            Math.clamp(one.depth, 0, 2)))
+                    .toList();
+        }
     }
 
-    public static PassthroughReport read(JsonNode from) {
+    public static ObjectNode write(PassthroughReport report) {
+        PassthroughLeases leases = report.leases();
+        return JsonRecordCodec.tree(new PassthroughReportJson(
+                report.claims().stream().map(Claim::write).toList(),
+                report.stopped().stream().map(Stopped::of).toList(),
+                leases.serial(),
+                leases.retired(),
+                Lease.of(leases.requested()),
+                Lease.of(leases.ending()),
+                Lease.of(leases.granted())));
+    }
+
+    public static PassthroughReport read(JsonNode json) {
+        return JsonRecordCodec.readIfValid(json, PassthroughReportJson.class)
+                .map(PassthroughReportJson::toReport)
+                .orElse(PassthroughReport.NONE);
+    }
+
+    private PassthroughReport toReport() {
         return new PassthroughReport(
-                named(from.path("claims")).map(PassthroughReportJson::claim).toList(),
-                named(from.path("stopped")).map(PassthroughReportJson::stopped).toList(),
-                leases(from));
-    }
-
-    private static PassthroughReservation stopped(JsonNode from) {
-        return new PassthroughReservation(
-                name(from),
-                constant(from.path("kind"), PassthroughRoute.Kind.values()).orElse(PassthroughRoute.Kind.TCP),
-                from.path("priority").asInt(),
-                Instant.ofEpochMilli(from.path("since").asLong()),
-                Instant.ofEpochMilli(from.path("gone").asLong()));
-    }
-
-    static PassthroughLeases leases(JsonNode from) {
-        return new PassthroughLeases(
-                from.path("serial").asLong(),
-                list(from.path("asked")),
-                list(from.path("ending")),
-                list(from.path("granted")),
-                from.path("retired").asLong());
-    }
-
-    private static List<PassthroughLease> list(JsonNode list) {
-        return named(list)
-                .filter(one -> HostName.isValid(one.path("node").asText()))
-                .map(one -> new PassthroughLease(
-                        name(one),
-                        new NodeName(one.path("node").asText()),
-                        one.path("id").asLong(),
-                        Math.clamp(one.path("depth").asLong(), 0, 2)))
-                .toList();
-    }
-
-    private static PassthroughRoute claim(JsonNode from) {
-        Optional<PassthroughRoute.Kind> kind = constant(from.path("kind"), PassthroughRoute.Kind.values());
-        String condition = from.path("condition").asText();
-        boolean understood = kind.isPresent()
-                && TcpRuleExtraMatchers.canBe(condition)
-                && from.propertyStream().allMatch(field -> CLAIM_KEYS.contains(field.getKey()));
-        return new PassthroughRoute(
-                name(from),
-                kind.orElse(PassthroughRoute.Kind.TCP),
-                constant(from.path("standing"), PassthroughRoute.State.values())
-                        .filter(state -> understood || state == PassthroughRoute.State.OWN)
-                        .orElse(PassthroughRoute.State.KEPT),
-                printable(from.path("router")),
-                understood ? condition : "",
-                from.path("priority").asInt(),
-                printable(from.path("entry_point")),
-                from.path("internal").asBoolean(),
-                Instant.ofEpochMilli(from.path("since").asLong()),
-                from.at("/notes/guards")
-                        .valueStream()
-                        .map(PassthroughReportJson::printable)
+                claims.stream()
+                        .flatMap(one -> Claim.read(one).stream())
+                        .limit(MAX)
                         .toList(),
-                CopyPolicy.reported(from.at("/notes/copies").asText()),
-                MisdirectedRequestMatcher.orWholeHost(from.at("/notes/paths")
-                        .valueStream()
-                        .map(PassthroughReportJson::paths)
-                        .toList()));
+                stopped.stream()
+                        .filter(one -> isName(one.host, one.port))
+                        .limit(MAX)
+                        .map(Stopped::toReservation)
+                        .toList(),
+                new PassthroughLeases(serial, Lease.valid(asked), Lease.valid(ending), Lease.valid(granted), retired));
     }
 
-    private static MisdirectedRequestMatcher paths(JsonNode from) {
-        return new MisdirectedRequestMatcher(
-                from.path("condition").asText(), from.path("priority").asInt(Integer.MAX_VALUE));
+    private static boolean isName(String host, int port) {
+        return TcpRuleExtraMatchers.isHost(host) && port > 0 && port <= HIGHEST_PORT;
     }
 
-    private static Stream<JsonNode> named(JsonNode list) {
-        return list.valueStream()
-                .filter(one -> TcpRuleExtraMatchers.isHost(one.path("host").asText()))
-                .filter(one -> one.path("port").asInt() > 0 && one.path("port").asInt() <= HIGHEST_PORT)
-                .limit(MAX);
-    }
-
-    private static PassthroughName name(JsonNode from) {
-        return new PassthroughName(from.path("host").asText(), from.path("port").asInt());
-    }
-
-    private static String printable(JsonNode text) {
-        return PrintableText.text(text.asText());
-    }
-
-    private static <E extends Enum<E>> Optional<E> constant(JsonNode text, E[] all) {
-        return Stream.of(all).filter(one -> word(one).equals(text.asText())).findFirst();
+    private static <E extends Enum<E>> Optional<E> constant(String text, E[] all) {
+        return Stream.of(all).filter(one -> word(one).equals(text)).findFirst();
     }
 
     private static String word(Enum<?> constant) {

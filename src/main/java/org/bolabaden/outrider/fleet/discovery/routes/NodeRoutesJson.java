@@ -47,10 +47,9 @@ public final class NodeRoutesJson {
         routes.closed().forEach(into.putArray("closed")::add);
         ArrayNode localOnly = into.putArray("home");
         routes.localOnly().forEach(router -> write(router, localOnly.addObject()));
-        routes.capabilities()
-                .ifPresent(capabilities -> TraefikCapabilitiesJson.write(capabilities, into.putObject("facts")));
+        routes.capabilities().ifPresent(capabilities -> into.set("facts", TraefikCapabilitiesJson.write(capabilities)));
         if (!routes.passthrough().equals(PassthroughReport.NONE)) {
-            PassthroughReportJson.write(routes.passthrough(), into.putObject("passed"));
+            into.set("passed", PassthroughReportJson.write(routes.passthrough()));
         }
     }
 

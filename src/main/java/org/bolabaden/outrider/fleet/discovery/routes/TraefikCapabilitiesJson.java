@@ -1,12 +1,13 @@
 package org.bolabaden.outrider.fleet.discovery.routes;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
@@ -15,168 +16,192 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads {@link TraefikCapabilities} as JSON. Invalid entries are left out when reading. */
-final class TraefikCapabilitiesJson {
+@RegisterForReflection(ignoreNested = false)
+record TraefikCapabilitiesJson(
+        boolean provable,
+        boolean quiet,
+        boolean carries,
+        Optional<String> mark,
+        List<Wildcard> wideRouters,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unlistedPatterns,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unservedHosts,
+        Optional<Summary> summary,
+        List<String> tlsOptions,
+        List<String> unreached,
+        Map<String, String> detours,
+        Optional<EntryPoint> https,
+        Optional<EntryPoint> http)
+        implements JsonRecord {
     private static final int MAX = 1_000;
 
-    private TraefikCapabilitiesJson() {}
+    record Wildcard(String router, String rule, int priority, String scheme) implements JsonRecord {
+        static Wildcard of(WildcardRouter one) {
+            return new Wildcard(
+                    one.router(),
+                    one.rule().map(Rule::text).orElse(""),
+                    one.priority(),
+                    one.scheme().word());
+        }
 
-    static void write(TraefikCapabilities capabilities, ObjectNode into) {
-        into.put("provable", capabilities.provable())
-                .put("quiet", capabilities.quiet())
-                .put("carries", capabilities.carries());
-        capabilities.secret().ifPresent(secret -> into.put("mark", secret.secret()));
-        ArrayNode wildcards = into.putArray("wide_routers");
-        capabilities
-                .wildcards()
-                .forEach(router -> wildcards
-                        .addObject()
-                        .put("router", router.router())
-                        .put("rule", router.rule().map(Rule::text).orElse(""))
-                        .put("priority", router.priority())
-                        .put("scheme", router.scheme().word()));
-        capabilities
-                .patterns()
-                .unlisted()
-                .forEach(host -> into.withArrayProperty("unlisted_patterns").add(host.text()));
-        capabilities
-                .patterns()
-                .unserved()
-                .forEach(host -> into.withArrayProperty("unserved_hosts").add(host.text()));
-        write(capabilities.summary(), into);
-        capabilities.tlsOptions().forEach(into.putArray("tls_options")::add);
-        capabilities.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
-        ObjectNode detours = into.putObject("detours");
-        capabilities.links().detours().forEach((node, via) -> detours.put(node.value(), via.value()));
-        capabilities.entryPoints().forEach((scheme, entryPoint) -> {
-            ObjectNode one = into.putObject(scheme.word()).put("tls_options", entryPoint.tlsOptions());
-            entryPoint.trusted().forEach(one.putArray("trusted")::add);
-            entryPoint.proxyTrusted().forEach(one.putArray("proxy_trusted")::add);
-            entryPoint.accessControl().forEach(one.putArray("guards")::add);
-            entryPoint.refusedCharacters().forEach(one.putArray("refused_characters")::add);
-        });
-    }
-
-    private static void write(EntryPointSummary summary, ObjectNode into) {
-        for (EntryPointSummary.Port port : summary.ports()) {
-            ObjectNode one = into.withObjectProperty("summary")
-                    .put("installed", summary.installed())
-                    .withArrayProperty("ports")
-                    .addObject()
-                    .put("port", port.port())
-                    .put("name", port.name())
-                    .put("definitions", port.definitions())
-                    .put("settings", port.settings());
-            port.middlewares().forEach(one.putArray("middlewares")::add);
-            port.accessControl().forEach(one.putArray("guards")::add);
+        WildcardRouter toRouter() {
+            return new WildcardRouter(
+                    router,
+                    Optional.of(rule)
+                            .filter(_ -> NodeRouteValidator.isName(rule)
+                                    && Rule.fault(rule, Protocol.HTTP).isEmpty())
+                            .map(Rule::asWritten),
+                    priority,
+                    scheme.equals(EntryPointScheme.HTTP.word()) ? EntryPointScheme.HTTP : EntryPointScheme.HTTPS);
         }
     }
 
-    private static EntryPointSummary summary(JsonNode from) {
-        return new EntryPointSummary(
-                from.path("installed").asBoolean(),
-                from.path("ports")
-                        .valueStream()
-                        .limit(MAX)
-                        .map(one -> new EntryPointSummary.Port(
-                                one.path("port").asText(),
-                                one.path("name").asText(),
-                                names(one.path("middlewares")),
-                                names(one.path("guards")),
-                                one.path("definitions").asText(),
-                                one.path("settings").asText()))
-                        .filter(port -> NodeRouteValidator.isName(
-                                port.port() + port.name() + port.definitions() + port.settings()))
-                        .toList());
+    record Port(
+            String port,
+            String name,
+            String definitions,
+            String settings,
+            List<String> middlewares,
+            List<String> guards)
+            implements SkipIfInvalidRecord {}
+
+    record Summary(boolean installed, List<Port> ports) implements JsonRecord {
+        static Summary of(EntryPointSummary summary) {
+            return new Summary(
+                    summary.installed(),
+                    summary.ports().stream()
+                            .map(one -> new Port(
+                                    one.port(),
+                                    one.name(),
+                                    one.definitions(),
+                                    one.settings(),
+                                    one.middlewares(),
+                                    one.accessControl()))
+                            .toList());
+        }
+
+        EntryPointSummary toSummary() {
+            return new EntryPointSummary(
+                    installed,
+                    ports.stream()
+                            .limit(MAX)
+                            .filter(one ->
+                                    NodeRouteValidator.isName(one.port + one.name + one.definitions + one.settings))
+                            .map(one -> new EntryPointSummary.Port(
+                                    one.port,
+                                    one.name,
+                                    names(one.middlewares),
+                                    names(one.guards),
+                                    one.definitions,
+                                    one.settings))
+                            .toList());
+        }
     }
 
-    static Optional<TraefikCapabilities> read(JsonNode from) {
-        if (!from.isObject()) {
-            return Optional.empty();
+    record EntryPoint(
+            String tlsOptions,
+            List<String> trusted,
+            List<String> proxyTrusted,
+            List<String> guards,
+            List<String> refusedCharacters)
+            implements JsonRecord {
+        static Optional<EntryPoint> of(TraefikCapabilities all, EntryPointScheme scheme) {
+            return Optional.ofNullable(all.entryPoints().get(scheme))
+                    .map(one -> new EntryPoint(
+                            one.tlsOptions(),
+                            one.trusted(),
+                            one.proxyTrusted(),
+                            one.accessControl(),
+                            one.refusedCharacters()));
         }
+
+        TraefikCapabilities.OfEntryPoint toEntryPoint() {
+            return new TraefikCapabilities.OfEntryPoint(
+                    ranges(trusted),
+                    ranges(proxyTrusted),
+                    names(guards),
+                    names(refusedCharacters),
+                    NodeRouteValidator.isName(tlsOptions) ? tlsOptions : "");
+        }
+    }
+
+    static JsonNode write(TraefikCapabilities all) {
+        Map<String, String> detours = new TreeMap<>();
+        all.links().detours().forEach((node, via) -> detours.put(node.value(), via.value()));
+        return JsonRecordCodec.tree(new TraefikCapabilitiesJson(
+                all.provable(),
+                all.quiet(),
+                all.carries(),
+                all.secret().map(HopSecret::secret),
+                all.wildcards().stream().map(Wildcard::of).toList(),
+                all.patterns().unlisted().stream().map(ClaimedHost::text).toList(),
+                all.patterns().unserved().stream().map(ClaimedHost::text).toList(),
+                Optional.of(all.summary())
+                        .filter(summary -> !summary.ports().isEmpty())
+                        .map(Summary::of),
+                List.copyOf(all.tlsOptions()),
+                all.links().unreached().stream().map(NodeName::value).toList(),
+                detours,
+                EntryPoint.of(all, EntryPointScheme.HTTPS),
+                EntryPoint.of(all, EntryPointScheme.HTTP)));
+    }
+
+    static Optional<TraefikCapabilities> read(JsonNode json) {
+        return JsonRecordCodec.readIfValid(json, TraefikCapabilitiesJson.class)
+                .map(TraefikCapabilitiesJson::toCapabilities);
+    }
+
+    private TraefikCapabilities toCapabilities() {
         Map<EntryPointScheme, TraefikCapabilities.OfEntryPoint> entryPoints = new EnumMap<>(EntryPointScheme.class);
-        for (EntryPointScheme scheme : EntryPointScheme.values()) {
-            if (from.has(scheme.word())) {
-                entryPoints.put(scheme, entryPoint(from.path(scheme.word())));
-            }
-        }
-        return Optional.of(new TraefikCapabilities(
-                from.path("provable").asBoolean(),
-                from.path("quiet").asBoolean(),
-                from.path("carries").asBoolean(),
-                from.path("wide_routers")
-                        .valueStream()
-                        .limit(MAX)
-                        .map(TraefikCapabilitiesJson::wildcard)
-                        .toList(),
-                names(from.path("tls_options")),
+        https.ifPresent(one -> entryPoints.put(EntryPointScheme.HTTPS, one.toEntryPoint()));
+        http.ifPresent(one -> entryPoints.put(EntryPointScheme.HTTP, one.toEntryPoint()));
+        return new TraefikCapabilities(
+                provable,
+                quiet,
+                carries,
+                wideRouters.stream().limit(MAX).map(Wildcard::toRouter).toList(),
+                names(tlsOptions),
                 entryPoints,
-                links(from),
-                HopSecret.parse(from.path("mark").asText()),
-                new WildcardHostReport(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
-                summary(from.path("summary"))));
+                links(),
+                mark.flatMap(HopSecret::parse),
+                new WildcardHostReport(hosts(unlistedPatterns), hosts(unservedHosts)),
+                summary.map(Summary::toSummary).orElse(EntryPointSummary.UNKNOWN));
     }
 
-    private static List<ClaimedHost> hosts(JsonNode list) {
-        return NodeRoutesJson.texts(list).stream()
+    private NodeLinkReport links() {
+        return new NodeLinkReport(
+                unreached.stream()
+                        .filter(HostName::isValid)
+                        .limit(MAX)
+                        .map(NodeName::new)
+                        .collect(Collectors.toSet()),
+                detours.entrySet().stream()
+                        .filter(one -> HostName.isValid(one.getKey()) && HostName.isValid(one.getValue()))
+                        .limit(MAX)
+                        .collect(Collectors.toMap(
+                                one -> new NodeName(one.getKey()), one -> new NodeName(one.getValue()))));
+    }
+
+    private static List<ClaimedHost> hosts(List<String> all) {
+        return all.stream()
                 .map(ClaimedHost::new)
                 .filter(ClaimedHost::isFull)
                 .limit(MAX)
                 .toList();
     }
 
-    private static NodeLinkReport links(JsonNode from) {
-        return new NodeLinkReport(
-                NodeRoutesJson.texts(from.path("unreached")).stream()
-                        .filter(HostName::isValid)
-                        .limit(MAX)
-                        .map(NodeName::new)
-                        .collect(Collectors.toSet()),
-                from.path("detours")
-                        .propertyStream()
-                        .filter(one -> HostName.isValid(one.getKey())
-                                && HostName.isValid(one.getValue().asText()))
-                        .limit(MAX)
-                        .collect(Collectors.toMap(
-                                one -> new NodeName(one.getKey()),
-                                one -> new NodeName(one.getValue().asText()))));
+    private static List<String> names(List<String> all) {
+        return all.stream().filter(NodeRouteValidator::isName).limit(MAX).toList();
     }
 
-    private static WildcardRouter wildcard(JsonNode from) {
-        return new WildcardRouter(
-                from.path("router").asText(),
-                Optional.of(from.path("rule").asText())
-                        .filter(rule -> NodeRouteValidator.isName(rule)
-                                && Rule.fault(rule, Protocol.HTTP).isEmpty())
-                        .map(Rule::asWritten),
-                from.path("priority").asInt(),
-                from.path("scheme").asText().equals(EntryPointScheme.HTTP.word())
-                        ? EntryPointScheme.HTTP
-                        : EntryPointScheme.HTTPS);
-    }
-
-    private static TraefikCapabilities.OfEntryPoint entryPoint(JsonNode from) {
-        String options = from.path("tls_options").asText();
-        return new TraefikCapabilities.OfEntryPoint(
-                ranges(from.path("trusted")),
-                ranges(from.path("proxy_trusted")),
-                names(from.path("guards")),
-                names(from.path("refused_characters")),
-                NodeRouteValidator.isName(options) ? options : "");
-    }
-
-    private static List<String> names(JsonNode list) {
-        return NodeRoutesJson.texts(list).stream()
-                .filter(NodeRouteValidator::isName)
-                .limit(MAX)
-                .toList();
-    }
-
-    private static List<String> ranges(JsonNode list) {
-        return NodeRoutesJson.texts(list).stream()
+    private static List<String> ranges(List<String> all) {
+        return all.stream()
                 .filter(range -> AddressRange.parse(range).isPresent())
                 .limit(MAX)
                 .toList();

@@ -88,9 +88,7 @@ class PassthroughPlanTest {
     }
 
     private static ObjectNode json(PassthroughRouteClassifier owner) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughReportJson.write(new PassthroughReport(List.copyOf(owner.claims()), PassthroughLeases.NONE), json);
-        return json;
+        return PassthroughReportJson.write(new PassthroughReport(List.copyOf(owner.claims()), PassthroughLeases.NONE));
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */

@@ -10,7 +10,6 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.HOS
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.STORE;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.traefik;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
@@ -123,8 +122,8 @@ class PassthroughRouterBuilderTest {
         String keys = "%s, priority: 40, rule: 'Host(`%s`) && %s'".formatted(NodeTraefik.CERTIFICATE, HOST, condition);
         PassthroughRouteClassifier names =
                 traefik().release(release).https("store", keys).names();
-        ObjectNode report = JsonNodeFactory.instance.objectNode();
-        PassthroughReportJson.write(PassthroughReport.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        ObjectNode report =
+                PassthroughReportJson.write(PassthroughReport.NONE.with(List.copyOf(names.claims()), List.of()));
         return PassthroughReportJson.read(report).claims().getFirst();
     }
 
