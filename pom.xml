@@ -269,7 +269,7 @@
       <exclusions>
         <exclusion>
           <!-- No code of ours leads to it (SigningRequest, RenewalInfoCertificateId). Where it is on the class path, the native executable
-               gets it all the same: 1.5 MB of code, and its tables. -->
+               gets it all the same. Der has the figures. -->
           <groupId>org.bouncycastle</groupId>
           <artifactId>*</artifactId>
         </exclusion>

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.apply.certificates;
 
-import org.bolabaden.outrider.support.files.UnicodeText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.files.UnicodeText;
 import org.bolabaden.outrider.support.tls.Der;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.PrivateKeys;
@@ -90,7 +90,8 @@ final class CertificateFileParser {
         try {
             return UnicodeText.of(content);
         } catch (UnicodeText.NotTextException other) {
-            if (hasBlock(content) && !isPacked(file)) { throw new UnusableCertificateException("its " + other.getMessage());
+            if (hasBlock(content) && !isPacked(file)) {
+                throw new UnusableCertificateException("its " + other.getMessage());
             }
             return "";
         }
@@ -139,9 +140,7 @@ final class CertificateFileParser {
 
     /** Returns the PEM text of a certificate, a PKCS#7 bundle or a key in DER. */
     private static Optional<String> fromDer(byte[] content) {
-        if (content.length == 0
-                || content[0] != Der.SEQUENCE
-                || hasBlock(content)) {
+        if (content.length == 0 || content[0] != Der.SEQUENCE || hasBlock(content)) {
             return Optional.empty();
         }
         if (hasCertificates(content)) {
