@@ -17,7 +17,7 @@ set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 for part in messages settings files merge secrets node containers fleet/{members,ssh,payload,upgrade} \
-    apply/{files,editions,merge,plan,load,sites,verdict,trial,rollback,take,first,missed,fleet}; do
+    apply/{files,editions,plan,load,sites,verdict,trial,rollback,take,first,missed,fleet}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done

@@ -40,7 +40,7 @@ set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 for part in messages settings files merge secrets node containers redis moving archive fleet/{members,ssh,network,payload,upgrade,add,remove,address,restore} \
-    apply/{files,editions,merge,plan,load,fleet,joining}; do
+    apply/{files,editions,plan,load,fleet,joining}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done

@@ -11,6 +11,16 @@ outrider_alone() { # ARGUMENT...
     fi
 }
 
+# Runs a step of Outrider's on the copies in a directory. It runs as this user, because they may have secrets.
+outrider_on() { # DIRECTORY STEP ARGUMENT...
+    if [ -n "$ROOT" ]; then
+        "${OUTRIDER:-false}" node "${@:2}"
+    else
+        docker run --rm --network none --pull never --read-only --tmpfs /tmp --no-healthcheck --label traefik.enable=false \
+            --user "$EUID:$(id -g)" --security-opt label=disable -v "$1:$1" "$(edge_image)" node "${@:2}"
+    fi </dev/null
+}
+
 # Prints a line such as `api: listen: 10.8.0.1:9180` for each key. The running container answers faster than a new one. Before the image of
 # this version is built, as in the dry run of an upgrade, the text without its comments has to do: the installer's own spelling is the same.
 keys_of() { # TEXT

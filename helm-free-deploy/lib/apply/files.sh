@@ -15,17 +15,6 @@ is_configuration() { [[ $1 == @(watcher.yaml|traefik/traefik.yml|haproxy/base.cf
 
 is_local() { [ -f "$1" ] && [[ $(head -n 1 "$1" | tr -d '\0') == "$LOCAL_MARK"* ]]; } # PATH
 
-# Drops each line that ends with the mark, and the block below it.
-without_local_lines() {
-    awk -v mark="$LOCAL_MARK" '
-        { match($0, /^[ \t]*/); depth = RLENGTH; item = /^ *- / }
-        inside && /^[ \t]*(#|$)/ { if (depth <= top) held = held $0 "\n"; next }
-        inside && (depth > top || depth == top && item && !of_item) { held = ""; next }
-        { printf "%s", held; held = ""; inside = index($0, mark) > depth + 1; top = depth; of_item = item }
-        !inside { print }
-        END { printf "%s", held }'
-}
-
 files_in() { find "$@" -type f -printf '%P\n' | sort -u; } # DIRECTORY...
 
 is_same() { cmp -s "$1" "$2" || [[ ! -e $1 && ! -e $2 ]]; } # PATH PATH
@@ -47,35 +36,22 @@ configuration_files() (
     find -L traefik/dynamic -type f ! -uid 65532 -regex '.*\.\(ya?ml\|toml\)' | { grep -vE "$NEVER_SHARED" || true; }
 )
 
-# Prints the paths that the configuration in that directory names. The proxies see their directories below /etc.
-named_paths() { # DIRECTORY
-    keys_of "$(cat "$1/watcher.yaml" 2>/dev/null)" | sed -En '/^(api: tls|peers: (certificate|key)_file):/d
-        s,^.*(_file|read_files_in|: (ca|key|certificate|input|validate|reload)): (/etc/bolabaden/|\./)?([^/].*),\4,p'
-    find "$1" -type f ! -name watcher.yaml -exec sed -E 's/(^|\s)#.*//' {} + |
-        { grep -oE "/etc/(bolabaden|traefik|haproxy)/[^][:space:]\"',(){}]+" || true; } | sed -E 's,^/etc/(bolabaden/)?,,'
-    if grep -qsi '^[^#]*localPlugins' "$1/traefik/traefik.yml"; then echo traefik/plugins-local; fi
-    if grep -qs '^[^#]*provider: cloudflare' "$1/traefik/traefik.yml"; then echo secrets/cf_api_token; fi
-    echo secrets.env
-}
-
 # A named directory counts with all its files, unless it is one of those in which the owner keeps other things too.
-named_files() ( # DIRECTORY
+named_files() ( # with the paths on standard input
     cd "${SETTINGS[BOLABADEN_ETC]}" || exit
-    named_paths "$1" | sort -u | while IFS= read -r path; do
+    while IFS= read -r path; do
         if [[ -e $path && ${path%/} != @(secrets|traefik|haproxy|traefik/dynamic) ]]; then find -L "./${path%/}" -type f; fi
     done | cut -c 3- | { grep -vE "$NEVER_SHARED" || true; }
 )
 
-# Copies what this node shares into a new directory.
+# Copies what this node shares into next/.
 copy_shared_files() { # DIRECTORY
     local etc=${SETTINGS[BOLABADEN_ETC]} file
-    configuration_files | copy_files "$etc" "$1"
-    files_in "$1" | while IFS= read -r file; do
-        if is_dynamic "$file" && is_local "$1/$file"; then rm "$1/$file"; else filter_file "$1/$file" without_local_lines; fi
-    done
-    named_files "$1" | sort -u | while IFS= read -r file; do
+    configuration_files | copy_files "$etc" "$1/next"
+    outrider_on "$WORK" share "$1"
+    named_files <"$1/named" | sort -u | while IFS= read -r file; do
         if ! is_configuration "$file"; then echo "$file"; fi
-    done | copy_files "$etc" "$1"
+    done | copy_files "$etc" "$1/next"
 }
 
 # Passes a file through a filter, and keeps its owner and mode.

@@ -1,16 +1,6 @@
 # shellcheck shell=bash
 # The node where the owner has edited goes first. Its files are written already, and some are in effect. Sourced by apply.sh.
 
-# Lists the named files that have changed since this node last sent or took them.
-replaced_named_files() {
-    local file newest
-    files_in "$WORK/here/next" | while IFS= read -r file; do
-        if is_configuration "$file"; then continue; fi
-        newest=$(newest_editions "$file")
-        if [ -n "$newest" ] && ! has_checksum "$WORK/here/next/$file" "$(edition_path "${newest%% *}/$file")"; then echo "$file"; fi
-    done
-}
-
 # Prints when each file that another node is to get was saved or removed here.
 edit_times() {
     local name file
@@ -46,8 +36,7 @@ try_own_edits() { # TIMES
 load_own_edits() {
     local times
     times=$(edit_times)
-    replaced_named_files >"$WORK/replaced"
-    note_named_files "$WORK/replaced"
+    note_named_files "$WORK/here/replaced"
     if [[ -z $times && -z $(unloaded_files) && ! -s $(unfinished) ]]; then
         remember_watcher
     elif ! try_own_edits "$times"; then

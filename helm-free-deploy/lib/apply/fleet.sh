@@ -27,7 +27,7 @@ show_plan() { # NAME
 }
 
 list_change() { # DIRECTORY
-    planned_files "$1" 'add|change|remove' | tee "$1/files" | checksums "$1/present" >"$1/checksums" && complete_history "$1"
+    planned_files "$1" 'add|change|remove' | tee "$1/files" | checksums "$1/present" >"$1/checksums"
 }
 
 pack_change() { tar -C "$1" --numeric-owner -c plan files checksums merged history; } # DIRECTORY
@@ -70,7 +70,10 @@ resume_members() {
 plan_members() {
     local name file
     for name in "${TAKING[@]}"; do
-        must "the settings of $name cannot be compared, so no other node was changed" plan_node "$name" "${REACHED[$name]}"
+        must "the settings of $name cannot be compared, so no other node was changed" fetch_settings "$name" "${REACHED[$name]}"
+    done
+    must "the nodes' settings cannot be compared, so no other node was changed" write_plans "${TAKING[@]/#/"$WORK/nodes/"}"
+    for name in "${TAKING[@]}"; do
         show_plan "$name" || fail "the files of $name would have an error, see above" \
             "correct the file there, or discard that node's edits: sudo outrider apply --overwrite FILE"
         check_addresses "$WORK/nodes/$name" "$name"
@@ -114,7 +117,7 @@ apply_to_members() {
         read_own_settings
         plan_members >/dev/null
     fi
-    begin_editions
+    store_history "$WORK/here/history"
     for name in "${TAKING[@]}"; do apply_to_member "$name"; done
 }
 

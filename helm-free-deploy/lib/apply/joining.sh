@@ -58,14 +58,15 @@ bring_edits() { # FUNCTION THAT STARTS THE NODE, TARGET, ITS FURTHER ARGUMENT...
         return
     fi
     prefer_fleets_secrets
-    must "the settings of $name cannot be compared" plan_node "$name" "$2"
+    must "the settings of $name cannot be compared" fetch_settings "$name" "$2"
+    must "the settings of $name cannot be compared" write_plans "$node"
     ANYWAY=yes show_plan "$name" || step_failed "the files of $name would have an error" "correct that file here or there, and run this again"
     check_addresses "$node" "$name"
     [ "$FAILED" -eq 0 ] || exit 1
     if grep -q '^conflict ' "$node/plan"; then
         warn "$name keeps its version of each conflicting file. To discard it: $(overwrite_command "$node" conflict)"
     fi
-    begin_editions
+    store_history "$WORK/here/history"
     send_change "$name" "$2" --store || step_failed "the edited settings cannot be copied"
     # The start must not undo what `follow_dns` has written into node.env.
     if grep -q '^[^#]*secrets/cf_api_token' "$node/merged/watcher.yaml"; then NEW_OPTIONS+=(--set DNS=cloudflare); fi

@@ -2,44 +2,18 @@
 # A node that an earlier run has not reached first takes that run's edits, so any node can finish an interrupted run. A node that has the
 # edits plans the change, and offers only its editions: what its owner has edited since stays there. Sourced by apply.sh.
 
-# Gives a file the text of another, and keeps its owner and mode. A missing file is a text too.
-set_text() { # FROM TO
-    if [ -e "$1" ]; then mkdir -p "${2%/*}" && cat "$1" >"$2"; else rm -f "$2"; fi
-}
-
-# Turns next/ from this node's files into their newest editions. A named file has no text there, so it stays only if it is unchanged.
-keep_to_editions() { # DIRECTORY OF THE OTHER NODE
-    local file all newest=$WORK/newest
-    { files_in "$1"/{base,next} && cut -f 3 "$1/missed"; } | sort -u | while IFS= read -r file; do
-        all=$(editions_of "$WORK/here" "$file")
-        write_base "$file" "$all" "$all" "$newest/$file" "$1/made/$file"
-        if is_configuration "$file"; then
-            set_text "$newest/$file" "$1/next/$file"
-        elif ! has_checksum "$1/next/$file" "$newest/$file"; then
-            rm -f "$1/next/$file"
-        fi
-    done
-}
-
-without_editions_of() { FILE=$1 awk -F '\t' '$3 != ENVIRON["FILE"]'; } # FILE, with an index on standard input
-
 # Reads an archive of `describe_node`, and prints that of `pack_change`. It prints nothing if the other node has a conflicting edit,
 # which its own run then reports.
 offer_settings() {
-    local node=$WORK/nodes/asking file
+    local node=$WORK/nodes/asking
     mkdir -p "$node"
     tar -C "$node" --numeric-owner -xp
     read_own_settings
-    for file in "${!OVERWRITTEN[@]}"; do filter_file "$WORK/here/editions" without_editions_of "$file"; done
-    OVERWRITTEN=()
-    copy_versions "$node"
-    keep_to_editions "$node"
-    write_plan "$node" >&2
+    prepare_plan "$node"
+    write_plans --offer "$node" >&2
     if grep -q '^conflict ' "$node/plan"; then return; fi
     check_addresses "$node" "$(fact_of "$node" NODE)" >&2
     end_if_failed >&2
-    mkdir -p "$WORK/here/history"
-    : >"$WORK/here/history/index"
     list_change "$node"
     pack_change "$node"
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2153 # begin_work sets WORK
 # Takes the change of a trial back. Each step may be repeated. Sourced by apply.sh.
 
 save_rejected() { # FILE
@@ -6,13 +6,26 @@ save_rejected() { # FILE
     cp -p "$path" "$path.rejected" && sync "$path.rejected" && say "your edit is saved as $path.rejected"
 }
 
-# Writes what a file is without the sent change into $WORK/undone. An edit that the owner has made since then stays, if it can be merged.
+# Prints a file without the sent change. Only an edit that the owner has made since then needs Outrider. Fails if it cannot be kept.
+without_change() { # FILE PRESENT SENT FORMER
+    local work
+    if is_same "$3" "$4"; then
+        if [ -e "$2" ]; then cat "$2"; fi
+    elif is_same "$2" "$3" || is_same "$2" "$4"; then
+        if [ -e "$4" ]; then cat "$4"; fi
+    else
+        is_configuration "$1" && work=$(mktemp -d -p "$WORK") &&
+            copy_version "$2" "$work/theirs" && copy_version "$3" "$work/base" && copy_version "$4" "$work/ours" &&
+            outrider_on "$work" merge "$work" "$1" >&2 && cat "$work/merged"
+    fi
+}
+
+# Writes what a file is without the sent change into $WORK/undone. An edit that cannot be kept is saved beside the file.
 undo_file() { # FILE
-    local change present=${SETTINGS[BOLABADEN_ETC]}/$1 merge=merge_one_sided
+    local change present=${SETTINGS[BOLABADEN_ETC]}/$1
     change=$(trial_home)/change
-    if is_configuration "$1"; then merge=merge_file; fi
     if [ ! -e "$present" ] && [ -e "$change/merged/$1" ]; then return; fi
-    if ! $merge "$present" "$change"/{merged,former}/"$1" >"$WORK/result"; then
+    if ! without_change "$1" "$present" "$change"/{merged,former}/"$1" >"$WORK/result"; then
         save_rejected "$1" && copy_files "$change/former" "$WORK/undone" <<<"$1"
     elif [[ -s $WORK/result || -e $change/former/$1 ]]; then
         copy_files "$change/former" "$WORK/undone" <<<"$1" && cat "$WORK/result" >"$WORK/undone/$1"

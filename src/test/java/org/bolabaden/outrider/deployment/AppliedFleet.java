@@ -27,7 +27,7 @@ final class AppliedFleet implements AutoCloseable {
             ln -s '%2$s' traefik
             ln -s bolabaden/traefik /etc/traefik
             touch outrider.log
-            script ask '{ echo "$*"; cat; } | socat -t 60 - UNIX:%3$s | { read -r exit; cat; exit "$exit"; }'
+            script ask '%3$s'
             script site 'curl -skf -m 5 -o /dev/null --resolve site.example.org:443:127.0.0.1 https://site.example.org/'
             script step 'read -r left 2>/dev/null </run/docker/steps || exit 0
                 case $left in 1 | "${1:-}") rm /run/docker/steps && /run/docker/ask cut </dev/null ;; [0-9]*) echo $((left - 1)) >/run/docker/steps ;; esac
@@ -75,7 +75,7 @@ final class AppliedFleet implements AutoCloseable {
                             Path.of("src/test/resources/deployment/traefik-docker.sh")
                                     .toAbsolutePath(),
                             NodeTraefik.program("3.7"),
-                            socket,
+                            CommandsOfHosts.client(socket),
                             release.map(node::bootstrapOf).orElse(InstallerHosts.BOOTSTRAP))));
         } catch (RuntimeException | AssertionError failed) {
             close();

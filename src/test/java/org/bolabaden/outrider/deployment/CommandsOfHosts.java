@@ -2,7 +2,9 @@ package org.bolabaden.outrider.deployment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.StandardProtocolFamily;
@@ -11,8 +13,10 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.cli.OutriderCommand;
-import org.bolabaden.outrider.config.registry.edit.YamlFlattener;
+import org.bolabaden.outrider.released.ReleasedProgram;
 
 /**
  * Runs Outrider's commands for the hosts of an {@link AppliedFleet} in this JVM, because a new one for each would take
@@ -28,6 +32,11 @@ final class CommandsOfHosts implements AutoCloseable {
         this.cut = cut;
         server.bind(UnixDomainSocketAddress.of(socket));
         Thread.ofPlatform().daemon().start(this::serve);
+    }
+
+    /** Returns the script that passes its arguments and its input on. */
+    static String client(Path socket) {
+        return "{ echo \"$*\"; cat; } | socat -t 60 - UNIX:" + socket + " | { read -r exit; cat; exit \"$exit\"; }";
     }
 
     private void serve() {
@@ -49,13 +58,26 @@ final class CommandsOfHosts implements AutoCloseable {
             cut.run();
             return "0\n";
         }
-        if (command.equals("keys")) {
-            return "0\n" + String.join("\n", YamlFlattener.of(input)) + "\n";
-        }
         String[] words = command.split(" ");
+        if (command.startsWith("node translate ")) {
+            // Only the faulty scripts of LongApplies have this step.
+            Debian.Ended ended = Debian.run(
+                    60,
+                    Stream.concat(ReleasedProgram.command().stream(), Stream.of(words))
+                            .toArray(String[]::new));
+            return ended.exit() + "\n" + ended.said();
+        }
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said, true);
-        return new OutriderCommand().line(words).setOut(out).setErr(out).execute(words) + "\n" + said;
+        synchronized (CommandsOfHosts.class) {
+            InputStream own = System.in;
+            System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));
+            try {
+                return new OutriderCommand().line(words).setOut(out).setErr(out).execute(words) + "\n" + said;
+            } finally {
+                System.setIn(own);
+            }
+        }
     }
 
     @Override

@@ -16,7 +16,10 @@ record NodeEditions(Path root) {
             eval "$(sed -n '/^for part in /,/^done/p' $HERE/apply.sh)"
             ETC=$NODE_ROOT/etc/bolabaden STATE=$NODE_ROOT/var/lib/bolabaden WORK=$(mktemp -d -p $NODE_ROOT)
             settle $ETC/node.env no
-            SETTINGS[BOLABADEN_ETC]=$ETC SETTINGS[BOLABADEN_STATE]=$STATE
+            SETTINGS[BOLABADEN_ETC]=$ETC SETTINGS[BOLABADEN_STATE]=$STATE OTHER=$WORK/nodes/node2.example.org
+            outrider_on() { "$OUTRIDER" node "${@:2}" </dev/null; }
+            begin_editions() { write_plans && store_history $WORK/here/history; }
+            copy_as_other_node() { mkdir -p $OTHER && cp -a $WORK/here/{present,made,editions,facts} $OTHER; }
             """;
 
     static NodeEditions installedIn(Path root) {
@@ -30,7 +33,8 @@ record NodeEditions(Path root) {
      */
     String run(String script) {
         Bootstrapped.Ended ended = Bootstrapped.script(
-                List.of("bash", "-euo", "pipefail", "-c", PRELUDE + script), Map.of("NODE_ROOT", root.toString()));
+                List.of("bash", "-euo", "pipefail", "-c", PRELUDE + script),
+                Map.of("NODE_ROOT", root.toString(), "OUTRIDER", InProcessOutrider.PATH));
         assertThat(ended.exit()).as(ended.said()).isZero();
         return ended.said().strip();
     }

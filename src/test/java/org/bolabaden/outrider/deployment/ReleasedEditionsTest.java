@@ -57,17 +57,16 @@ class ReleasedEditionsTest {
     void aNodeThatMissedTheSecondEditionGetsItAndKeepsItsOwnEdit(Path release) {
         String planned = upgraded(release).run("""
                 read_own_settings
-                other=$WORK/nodes/node2.example.org login=traefik/dynamic/login.yaml
-                mkdir $WORK/nodes && cp -a $WORK/here $other
-                sed -i /^00000002/d $other/editions
-                { echo '# Theirs.'; cat $STATE/made/*/00000001-*/$login; } >$other/present/$login
-                echo ann:first >$other/present/traefik/users
-                cp -a $other/present/. $other/merged
+                login=traefik/dynamic/login.yaml
+                copy_as_other_node
+                sed -i /^00000002/d $OTHER/editions
+                { echo '# Theirs.'; cat $STATE/made/*/00000001-*/$login; } >$OTHER/present/$login
+                echo ann:first >$OTHER/present/traefik/users
 
-                make_base $other
-                plan_file $other $login
-                plan_file $other traefik/users
-                cat $other/merged/{$login,traefik/users}
+                prepare_plan $OTHER
+                write_plans $OTHER
+                grep -e $login -e users $OTHER/plan
+                cat $OTHER/merged/{$login,traefik/users}
                 """);
 
         assertThat(planned)
@@ -79,15 +78,16 @@ class ReleasedEditionsTest {
     @Test
     void aDeletionStaysAlthoughTheNewestEditionOfAllFilesLacksTheFile() {
         String planned = upgraded(Released.release("19d3e08")).run("""
-                other=$WORK/nodes/node2.example.org login=traefik/dynamic/login.yaml
+                login=traefik/dynamic/login.yaml
                 cp -r $STATE/made/editions/{00000002-*,00000003-0}
                 rm $STATE/made/editions/00000003-0/$login
                 read_own_settings
-                mkdir $WORK/nodes && cp -a $WORK/here $other
-                rm $other/{present,merged}/$login
+                copy_as_other_node
+                rm $OTHER/present/$login
 
-                make_base $other
-                plan_file $other $login
+                prepare_plan $OTHER
+                write_plans $OTHER
+                grep $login $OTHER/plan
                 """);
 
         assertThat(planned).isEqualTo("keep traefik/dynamic/login.yaml");

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.edit.SettingsDiff;
+import org.bolabaden.outrider.config.registry.edit.merge.SharedFiles;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.InvalidConfigKeyFinder;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -57,7 +58,7 @@ record NodeConfigFilesSnapshot(SortedMap<String, String> texts) {
                                     .filter(_ -> !allowUnknownKeys)
                                     .map(key -> "has the unknown key " + key
                                             + "; if your Traefik supports that key, use --anyway"))
-                    .filter(_ -> isDynamic(file))
+                    .filter(_ -> SharedFiles.isDynamic(file))
                     .findFirst();
         } catch (MarkedYamlEngineException invalid) {
             return Optional.of("has a syntax error"
@@ -81,7 +82,7 @@ record NodeConfigFilesSnapshot(SortedMap<String, String> texts) {
     }
 
     private boolean mayDefine(String file, String middleware) {
-        return isDynamic(file)
+        return SharedFiles.isDynamic(file)
                 && (!isParsed(file)
                         || FileConfigParser.read(file, text(file))
                                 .http()
@@ -120,10 +121,6 @@ record NodeConfigFilesSnapshot(SortedMap<String, String> texts) {
     private boolean isParsed(String file) {
         return file.equals("watcher.yaml")
                 || file.equals(STATIC)
-                || (isDynamic(file) && !text(file).contains("{{"));
-    }
-
-    private static boolean isDynamic(String file) {
-        return file.matches("traefik/dynamic/.*\\.(ya?ml|toml)");
+                || (SharedFiles.isDynamic(file) && !text(file).contains("{{"));
     }
 }

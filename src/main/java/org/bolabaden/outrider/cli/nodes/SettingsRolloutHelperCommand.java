@@ -9,20 +9,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.edit.HostLocalAddresses;
-import org.bolabaden.outrider.config.registry.edit.NodeSpecificSettingsRewriter;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The steps of {@code outrider apply} that must understand YAML. helm-free-deploy/lib/apply/plan.sh describes their
+ * A step of {@code outrider apply} on copies of the nodes' files. helm-free-deploy/lib/apply/plan.sh describes their
  * directory.
  */
 @Command
@@ -35,62 +32,6 @@ abstract class SettingsRolloutHelperCommand extends BaseCommand {
         Properties facts = new Properties();
         facts.load(new StringReader(Files.readString(node.resolve("facts"))));
         return facts;
-    }
-
-    @Command(
-            name = "translate",
-            hidden = true,
-            description = "Rewrites copies of this node's settings for another node.")
-    static final class Translate extends SettingsRolloutHelperCommand {
-        @Parameters(index = "1", paramLabel = "SOURCE")
-        Path source = Path.of("");
-
-        @Override
-        public Integer call() throws IOException {
-            NodeSpecificSettingsRewriter rewriter = new NodeSpecificSettingsRewriter(host(source), host(directory));
-            try {
-                rewrite(directory.resolve("base"), rewriter);
-                rewrite(directory.resolve("next"), rewriter);
-            } catch (YamlEngineException unreadable) {
-                // The parser's message quotes the file, which may hold a secret.
-                throw new IOException("a settings file is not valid YAML: run 'outrider lint' on "
-                        + rewriter.to().name() + ", and check this node's lines that are marked '# this node only'");
-            }
-            rewriteHistory(rewriter);
-            return FINE;
-        }
-
-        private void rewriteHistory(NodeSpecificSettingsRewriter rewriter) throws IOException {
-            Path history = directory.resolve("history");
-            for (String edition : Objects.requireNonNullElse(history.toFile().list(), new String[0])) {
-                try {
-                    rewrite(history.resolve(edition), rewriter);
-                } catch (YamlEngineException | IllegalArgumentException outdated) {
-                    // The owner cannot correct an old edition. As it is, it can only add a conflict.
-                }
-            }
-        }
-
-        private static void rewrite(Path copy, NodeSpecificSettingsRewriter rewriter) throws IOException {
-            for (Map.Entry<String, String> file :
-                    NodeConfigFilesSnapshot.read(copy).texts().entrySet()) {
-                String text = rewriter.of(file.getKey(), file.getValue());
-                if (!text.equals(file.getValue())) {
-                    Files.writeString(copy.resolve(file.getKey()), text);
-                }
-            }
-        }
-
-        private static NodeSpecificSettingsRewriter.Host host(Path node) throws IOException {
-            Properties facts = facts(node);
-            return new NodeSpecificSettingsRewriter.Host(
-                    facts.getProperty("NODE", ""),
-                    facts.getProperty("NODE_ADDRESS", ""),
-                    facts.getProperty("PUBLIC_ADDRESS", ""),
-                    facts.getProperty("DOCKER_ADDRESS", "").replace("none", ""),
-                    !facts.getProperty("INTERFACE_ADDRESS", "").isEmpty(),
-                    Files.readString(node.resolve("present/watcher.yaml")));
-        }
     }
 
     @Command(
