@@ -170,15 +170,33 @@ plan() {
 
 get_image() { if runs_outrider && ! is_built; then must "Outrider's image cannot be had, and what runs goes on" build_images; fi; }
 
+get_image_before_files() {
+    draft_compose_env
+    trap remove_compose_draft EXIT
+    get_image
+    remove_compose_draft
+    trap - EXIT
+}
+
+# The plan depends on the owner's edits, which only this version's Outrider can merge. With --root, that is the checkout's.
+get_outrider_for_edits() {
+    if ! runs_outrider || ! needs_outrider; then return; fi
+    if [ -n "$ROOT" ]; then OUTRIDER=${OUTRIDER:-${OUTRIDER_EXECUTABLE:-$HERE/../outrider}}; fi
+    if has_outrider; then return; fi
+    if [ $DRY = yes ]; then
+        say "this version's Outrider is not here yet, so only the real run can merge and check your edits of the proxies' files"
+    elif [ -n "$ROOT" ]; then
+        die "nothing was changed: the files below $ROOT have changed, and only Outrider can merge that. Give --executable FILE"
+    else
+        say "will first $(how_to_get_image), because Outrider checks the proxies' files"
+        get_image_before_files
+        look
+    fi
+}
+
 # Only the new version knows its defaults, so a node that has an Outrider gets the image before any of its files change.
 check_new_defaults() {
-    if [ $DRY = no ] && replaces_outrider; then
-        draft_compose_env
-        trap remove_compose_draft EXIT
-        get_image
-        remove_compose_draft
-        trap - EXIT
-    fi
+    if [ $DRY = no ] && replaces_outrider; then get_image_before_files; fi
     note_affected_here
     refuse_affected
 }
@@ -228,9 +246,10 @@ if [ -z "$ROOT" ]; then
 fi
 if [ $ONLY_CHECK = yes ]; then exit; fi
 if has_profile redis; then advise_on_redis; fi
-plan
 # Without this trap, Ctrl-C would end only the current child process, and the script would go on.
 if [ $DRY = no ]; then trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM; fi
+get_outrider_for_edits
+plan
 if [ $START = yes ] && [ "${UPGRADE_CHECKS_DEFAULTS:-no}" = no ]; then check_new_defaults; fi
 if [ $DRY = no ]; then
     if [ ${#CHANGES[@]} -gt 0 ]; then WRITE=yes make_all; fi

@@ -24,7 +24,7 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files secrets node containers defaults redis upgrade fleet/{members,ssh,payload,upgrade}; do
+for part in messages settings files merge secrets node containers defaults redis upgrade fleet/{members,ssh,payload,upgrade}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done

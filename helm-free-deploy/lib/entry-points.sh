@@ -1,25 +1,25 @@
 # shellcheck shell=bash
 # The entry points of the bundle's Traefik, which the owner may add to and rename. Sourced by settings.sh.
 
-# The traefik.yml that this run writes.
-NEXT_TRAEFIK=''
+# The traefik.yml that this run writes, and its entry points.
+NEXT_TRAEFIK='' NEXT_ENTRY_POINTS=''
 
 # Prints NAME ADDRESS REUSEPORT for each entry point of the traefik.yml on standard input.
-entry_points() { awk -f "$HERE/lib/entry-points.awk"; }
+entry_points() { outrider_alone node entry-points; }
 
-next_entry_points() { entry_points <<<"$NEXT_TRAEFIK"; }
+# The same for traefik.yml.in.
+installers_entry_points() {
+    local names=${SETTINGS[ENTRY_POINTS]:-web,websecure}
+    printf '%s true\n' "${names%,*} :80" "${names#*,} :443" 'metrics 127.0.0.1:8082'
+}
+
+next_entry_points() { if [ -n "$NEXT_ENTRY_POINTS" ]; then echo "$NEXT_ENTRY_POINTS"; fi; }
 
 # Gives a template's entry points web and websecure the names of ENTRY_POINTS.
 for_entry_points() {
     local names=${SETTINGS[ENTRY_POINTS]:-web,websecure}
     sed -E "s/(^  |_entrypoint: )web(:?)\$/\1${names%,*}\2/; t
         s/(^  |_entrypoint: |\{to: |entryPoints: \[)websecure\b/\1${names#*,}/"
-}
-
-# Filters the merged traefik.yml. A second Traefik starts beside the first only if all entry points have reusePort.
-with_shared_ports() {
-    NEXT_TRAEFIK=$(awk -v share=yes -f "$HERE/lib/entry-points.awk")
-    printf '%s\n' "$NEXT_TRAEFIK"
 }
 
 # Prints NAME HOST PORT for each entry point for TCP. The host * is every address.

@@ -1,9 +1,8 @@
 # shellcheck shell=bash
-# Files that both bootstrap.sh and the node's owner write. bootstrap.sh keeps a copy of what it has made, and carries the owner's changes
-# over to the next version by a three-way merge. Sourced by bootstrap.sh.
+# Files that both bootstrap.sh and the node's owner write. bootstrap.sh keeps a copy of what it has made, and Outrider carries the owner's
+# edits over to the next version. A file without edits needs no Outrider, which a first run does not have yet. Sourced by bootstrap.sh.
 
-# The lines with the nodes' addresses are folded into one placeholder for the merge, so that a new node never conflicts with an edit of a
-# neighbouring line.
+# That copy has one placeholder for the lines with the nodes' addresses.
 NODE_MARK='# a node, kept by bootstrap.sh'
 
 fold_nodes() {
@@ -20,21 +19,17 @@ unfold_nodes() {
           for (i = 1; i <= count; i++) { sub(/.*=/, "", node[i]); print indent "- \"" node[i] "\"  " mark } }'
 }
 
-# Prints what the traefik.yml on standard input means to Traefik, or would mean with one more node.
-effective_settings() { awk -v mark="$NODE_MARK" -v also="${1:-}" -f "$HERE/lib/effective.awk"; } # [ADDRESS]
+made_copy() { echo "${SETTINGS[BOLABADEN_STATE]}/made/${1##*/}"; } # PATH
 
-# Adds to each placeholder the key that it belongs to. Otherwise diff may take one list for another, and move the owner's addresses.
-name_lists() { awk '/^ *(proxyProtocol|forwardedHeaders):/ { key = $1 } /^ *@TRUSTED_NODES@$/ { $0 = $0 key } { print }'; }
+is_edited() { [ -s "$ROOT$1" ] && ! fold_nodes <"$ROOT$1" | cmp -s - "$ROOT$(made_copy "$1")"; } # PATH
 
-merge_neighbours() { # DIRECTORY
-    diff "$1/made" "$1/yours" >"$1/yours.diff" || true
-    diff "$1/made" "$1/next" >"$1/new.diff" || true
-    awk -f "$HERE/lib/merge.awk" "$1/yours.diff" "$1/new.diff" "$1/made" >"$1/neighbours" && mv "$1/neighbours" "$1/joined"
-}
-
-# Merges the files yours and next, which both began as made, into joined.
-merge_versions() { # DIRECTORY
-    diff3 -m -E -L yours -L before -L new "$1/yours" "$1/made" "$1/next" >"$1/joined" || merge_neighbours "$1"
+# Succeeds if this run has to read the owner's edits, or the owner's routers because the entry points change.
+needs_outrider() {
+    local etc=${SETTINGS[BOLABADEN_ETC]} file
+    for file in traefik/{traefik.yml,dynamic/certificates.yaml} haproxy/base.cfg; do
+        if is_edited "$etc/$file"; then return 0; fi
+    done
+    has_profile edge && [ -e "$ROOT$etc/traefik/traefik.yml" ] && ! installers_entry_points | cmp -s - "$ROOT$(entry_points_record)"
 }
 
 # A backup up to 0.4.0 has hard-stop-after in base.cfg. If the owner has changed or deleted that line, it leaves the merge base together with
@@ -43,41 +38,45 @@ without_owned_clock() { # FILE
     if grep -qE '^  hard-stop-after 30m[[:cntrl:]]?$' "$1"; then cat; else sed '/^  # What a long session may take/d; /^  hard-stop-after 30m$/d'; fi
 }
 
-# Succeeds if the proxy has loaded the present file, and the next one only adds or drops nodes that it trusts anyway.
-means_the_same() { # PATH CHECKSUM'S PATH NEXT FILE
-    [ -s "$ROOT$1" ] && ! grep -qsxF -e "$1" -e "$2" "$(unfinished)" && sha256sum <"$ROOT$1" | cmp -s - "$ROOT$2" &&
-        [ "$(effective_settings <"$ROOT$1")" = "$(effective_settings <"$3")" ]
+is_loaded() { # PATH CHECKSUM'S PATH
+    ! grep -qsxF -e "$1" -e "$2" "$(unfinished)" && sha256sum <"$ROOT$1" | cmp -s - "$ROOT$2"
+}
+
+# Has Outrider merge the file's edits with the directory's file next.
+merge_edits() { # TEMPLATE PATH DIRECTORY
+    local file=$ROOT$2 made nodes
+    made=$ROOT$(made_copy "$2")
+    if [ -e "$made" ]; then cat "$made"; else fill "$1" | for_discovery; fi | without_owned_clock "$file" >"$3/made"
+    cat "$file" >"$3/present"
+    read -r -a nodes <<<"${SETTINGS[NODES]} ${ALSO_TRUSTED:-}"
+    if ! outrider_on "$3" update "$3" "$file" "${nodes[@]##*=}" >&2; then
+        rm -r "$3"
+        die "nothing was changed: your edits of $file cannot be merged, see above"
+    fi
 }
 
 # Merges the new version on standard input into the file. The stored checksum covers the owner's edits too, so that they also cause a reload
-# or restart.
-put_merged() { # TEMPLATE PATH [FILTER OF THE RESULT]
-    local file=$ROOT$2 made=${SETTINGS[BOLABADEN_STATE]}/made/${2##*/} work loaded=no
-    work=$(mktemp -d)
-    cat >"$work/new"
-    if [ ! -s "$file" ]; then
-        cp "$work/new" "$work/merged"
+# or restart. An edited file stays as it is in a dry run without the image, and on a node that runs no proxy.
+put_merged() { # TEMPLATE PATH
+    local made work loaded=no
+    made=$(made_copy "$2") work=$(mktemp -d)
+    cat >"$work/next"
+    if ! is_edited "$2"; then
+        unfold_nodes <"$work/next" >"$work/merged"
+        installers_entry_points >"$work/entry-points"
+    elif has_outrider; then
+        merge_edits "$1" "$2" "$work"
     else
-        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else fill "$1" | for_discovery; fi | without_owned_clock "$file" | name_lists >"$work/made"
-        fold_nodes <"$file" | name_lists >"$work/yours"
-        name_lists <"$work/new" >"$work/next"
-        if ! merge_versions "$work"; then
-            sed -n '/^<<<<<<< /,/^>>>>>>> /s/^/    /p' "$work/joined" >&2
-            rm -r "$work"
-            die "nothing was changed: your change of $file touches lines that change now, see above." \
-                "Write the new lines in place of yours, run this again, and then make your change anew"
-        fi
-        if ! sed 's/\(@TRUSTED_NODES@\)[A-Za-z]*:$/\1/' "$work/joined" | awk -f "$HERE/lib/trusted.awk" >"$work/merged"; then
-            rm -r "$work"
-            die "nothing was changed: the nodes' addresses cannot be added to your forwardedHeaders in $file." \
-                "Write it without aliases, with each key and each address on a line of its own, and run this again"
-        fi
+        if [[ $2 == */traefik.yml ]]; then NEXT_ENTRY_POINTS=$(loaded_entry_points "$ROOT$2"); fi
+        rm -r "$work"
+        return
     fi
-    unfold_nodes <"$work/merged" | "${3:-cat}" >"$work/whole"
-    if means_the_same "$2" "$made.sha256" "$work/whole"; then loaded=yes; fi
-    LOADED=$loaded put 0644 0:0 "$2" <"$work/whole"
-    put 0644 0:0 "$made" <"$work/new"
-    sha256sum <"$work/whole" | LOADED=$loaded put 0644 0:0 "$made.sha256"
+    # shellcheck disable=SC2034 # entry-points.sh reads them
+    if [[ $2 == */traefik.yml ]]; then NEXT_TRAEFIK=$(<"$work/merged") NEXT_ENTRY_POINTS=$(<"$work/entry-points"); fi
+    if [ -e "$work/same" ] && is_loaded "$2" "$made.sha256"; then loaded=yes; fi
+    LOADED=$loaded put 0644 0:0 "$2" <"$work/merged"
+    put 0644 0:0 "$made" <"$work/next"
+    sha256sum <"$work/merged" | LOADED=$loaded put 0644 0:0 "$made.sha256"
     rm -r "$work"
 }
 

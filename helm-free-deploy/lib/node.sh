@@ -134,7 +134,7 @@ make_files() {
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
     if writing; then record_entry_points "$ROOT$etc/traefik/traefik.yml"; fi
     fill traefik/traefik.yml.in | for_discovery | for_orderer | for_entry_points |
-        put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml" with_shared_ports
+        put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml"
     API_KEY=$(random) awk '{ sub(/@API_KEY@/, ENVIRON["API_KEY"]); print }' "$HERE/traefik/dynamic/bolabaden-api.yaml.in" |
         put_once 0640 0:65532 "$etc/traefik/dynamic/bolabaden-api.yaml"
     fill traefik/dynamic/certificates.yaml.in | for_orderer | for_entry_points |

@@ -12,10 +12,12 @@ loaded_entry_points() { # FILE
     local made=$ROOT${SETTINGS[BOLABADEN_STATE]}/made/traefik.yml
     if [ -e "$ROOT$(entry_points_record)" ]; then
         cat "$ROOT$(entry_points_record)"
-    elif [ -e "$1" ] && sha256sum <"$1" | cmp -s - "$made.sha256"; then
+    elif [ ! -e "$1" ] || ! has_outrider; then
+        return 0
+    elif sha256sum <"$1" | cmp -s - "$made.sha256"; then
         entry_points <"$1"
     elif [ -e "$made" ]; then
-        entry_points <"$made"
+        unfold_nodes <"$made" | entry_points
     fi
 }
 
@@ -28,16 +30,26 @@ has_entry_point() { [[ $'\n'$(next_entry_points) == *$'\n'"$1 "* ]]; } # NAME
 
 # Prints a line for each router in a label or in a file of the owner's: its entry points, a tab, and its place.
 owners_routers() {
-    local containers=() file
+    local containers=()
     if [ -z "$ROOT" ]; then readarray -t containers < <(docker ps -a --filter label=traefik.enable --format '{{.ID}}'); fi
     if [ ${#containers[@]} -gt 0 ]; then
         # shellcheck disable=SC2016 # for Docker
         docker inspect -f '{{range $key, $value := .Config.Labels}}{{$.Name}} {{$key}} {{println $value}}{{end}}' "${containers[@]}" |
             sed -En 's,^/([^ ]+) (traefik\.[a-z]+\.routers\.[^ ]+\.entrypoints) (.*),\3\tthe label \2 of the container \1,Ip'
     fi
+    if has_outrider; then routers_in_files; fi
+}
+
+routers_in_files() {
+    local dynamic=${SETTINGS[BOLABADEN_ETC]}/traefik/dynamic work file exit=0
+    work=$(mktemp -d)
+    mkdir "$work/dynamic"
     while IFS= read -r file; do
-        if ! touched "${file#"$ROOT"}"; then awk -f "$HERE/lib/routers.awk" "$file"; fi
-    done < <(find -L "$ROOT${SETTINGS[BOLABADEN_ETC]}/traefik/dynamic" -type f ! -uid 65532 -regex '.*\.\(ya?ml\|toml\)')
+        if ! touched "$dynamic/$file"; then install -D -m 600 "$ROOT$dynamic/$file" "$work/dynamic/$file"; fi
+    done < <(find -L "$ROOT$dynamic" -type f ! -uid 65532 -regex '.*\.\(ya?ml\|toml\)' -printf '%P\n')
+    outrider_on "$work" routers "$work" "$ROOT$dynamic" >&2 && cat "$work/routers" || exit=$?
+    rm -r "$work"
+    return $exit
 }
 
 check_router() { # ENTRY POINTS, PLACE
@@ -58,7 +70,7 @@ check_router() { # ENTRY POINTS, PLACE
 }
 
 check_lost_entry_points() { # FILE
-    local name address names place before=$FAILED
+    local name address routers names place before=$FAILED
     while read -r name address _; do
         if has_entry_point "$name"; then continue; fi
         SUCCESSOR[$name]=$(next_entry_points | awk -v port="${address##*:}" '{ sub(/.*:/, "", $2) } $2 == port && !found++ { print $1 }')
@@ -70,7 +82,8 @@ check_lost_entry_points() { # FILE
         fi
     done < <(loaded_entry_points "$1")
     if [ ${#SUCCESSOR[@]} -eq 0 ]; then return; fi
-    while IFS=$'\t' read -r names place; do check_router "$names" "$place"; done < <(owners_routers)
+    routers=$(owners_routers) || die "nothing was changed: your routers cannot be read, see above"
+    while IFS=$'\t' read -r names place; do check_router "$names" "$place"; done <<<"$routers"
     if [ "$FAILED" -gt "$before" ] && [ -z "${GIVEN[ENTRY_POINTS]:-}" ]; then
         warn "Traefik reads $1 at its next start, such as after a reboot. Finish or undo your edit before that"
     fi

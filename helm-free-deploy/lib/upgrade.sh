@@ -109,11 +109,15 @@ get_images() {
 }
 
 upgrade_this_node() { # OPTION OF bootstrap.sh...
+    local unchecked=no
+    if [ "$DRY" = no ] && runs_outrider && needs_outrider && ! is_built; then unchecked=yes; fi
     draft_compose_env
     trap report_drain EXIT
     # Check, pull and build before the drain, while the node still serves.
     if [ "$ONLY_IMAGES" = yes ]; then show_plan "$@" >/dev/null; else show_plan "$@"; fi
     get_images
+    # Only the new image can tell whether the owner's edits fit the new version.
+    if [ $unchecked = yes ]; then show_plan "$@" >/dev/null; fi
     if [ "$ONLY_IMAGES" = yes ]; then return; fi
     note_affected_here
     refuse_affected

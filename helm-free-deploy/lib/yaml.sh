@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # What the owner's YAML files say. Outrider reads them, since it knows all of YAML's spellings. Sourced by settings.sh.
 
+# Succeeds if the Outrider of these scripts can be run. During an upgrade, the running container is of the former version.
+has_outrider() { if [ -n "$ROOT" ]; then command -v "${OUTRIDER:-}" >/dev/null; else is_built; fi; }
+
 # Runs a command of Outrider that needs nothing but standard input. With --root there is no image, and OUTRIDER may name an executable.
 outrider_alone() { # ARGUMENT...
     if [ -n "$ROOT" ]; then

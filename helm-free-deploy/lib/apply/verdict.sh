@@ -38,12 +38,10 @@ stays_as_well() {
 
 # A renaming of entry points must not be cut off: Outrider is stopped for it, and its routers are rewritten.
 loses_entry_point() {
-    local name
-    if [ ! -e "$(trial_home)/loaded/traefik/traefik.yml" ]; then return 1; fi
-    for name in $(entry_points <"$(trial_home)/loaded/traefik/traefik.yml" | cut -d ' ' -f 1); do
-        if [[ $'\n'$(entry_points <"${SETTINGS[BOLABADEN_ETC]}/traefik/traefik.yml") != *$'\n'"$name "* ]]; then return 0; fi
-    done
-    return 1
+    local loaded present=${SETTINGS[BOLABADEN_ETC]}/traefik/traefik.yml former next
+    loaded=$(trial_home)/loaded/traefik/traefik.yml
+    has_profile edge && ! is_same "$loaded" "$present" && former=$(entry_points <"$loaded") && next=$(entry_points <"$present") &&
+        cut -d ' ' -f 1 <<<"$former" | grep -vxFf <(cut -d ' ' -f 1 <<<"$next") >/dev/null
 }
 
 # A Traefik that cannot share its ports stops before the next one starts. That one opens its port for health checks with the others.
@@ -51,7 +49,7 @@ is_between_traefiks() { grep -q '^refused ' "$WORK/statuses" && ! (: </dev/tcp/1
 
 # Succeeds unless the restart itself, or the loss of another node, explains why the sites have just failed.
 is_outage_of_the_edit() {
-    if [ ! -e "$WORK/loaded" ] && { is_between_traefiks || loses_entry_point; }; then return 1; fi
+    if [ ! -e "$WORK/loaded" ] && { is_between_traefiks || [ -e "$WORK/renaming" ]; }; then return 1; fi
     ! grep -qvE '^(404|alert|refused) own ' "$WORK/statuses" || ! lost_nodes | grep -vxFf "$(trial_home)/lost" >/dev/null
 }
 
@@ -75,6 +73,8 @@ watch_sites() { # PID
 passes() { # COMMAND...
     local loading
     if [ "$ANYWAY" = yes ]; then "$@"; return; fi
+    # Outrider is asked now, so that an outage does not wait for it.
+    if loses_entry_point 2>/dev/null; then : >"$WORK/renaming"; fi
     set -m
     (set +m && "$@" && : >"$WORK/loaded" && stays_as_well) &
     loading=$!

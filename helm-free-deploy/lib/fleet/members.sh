@@ -167,8 +167,7 @@ must_restart_traefik() { # NAME=ADDRESS ADDED REMOVED
     else
         [ -n "${REACHED[${1%%=*}]:-}" ] && file=$(call_on "$(target_of "$1")" loaded_traefik_settings "${SETTINGS[BOLABADEN_STATE]}" </dev/null)
     fi 2>/dev/null || return 0
-    [ "$(effective_settings <<<"$file")" != "$(effective_settings "$2" <<<"$file")" ] ||
-        [ "$(effective_settings <<<"$file")" != "$(grep -vF "\"$3\"  $NODE_MARK" <<<"$file" | effective_settings)" ]
+    [ "$(outrider_alone node restarts --added="$2" --removed="$3" <<<"$file" 2>/dev/null)" != no ]
 }
 
 # Traefik reads the addresses that it trusts only at its start.

@@ -32,7 +32,7 @@ outrider() {
         'node list') sed -n 's/^NODES="\(.*\)"/\1/p' /etc/bolabaden/node.env | tr ' =' '\n ' ;;
         'node sites') echo own site.example.org ;;
         'node faults') $home/site || printf 'site\tsite.example.org is down\t%(%s)T\n' -1 ;;
-        'node keys') $home/ask "$@" ;;
+        'node keys' | 'node entry-points') $home/ask "$@" ;;
         'node '*) $home/ask "$@" </dev/null ;;
     esac
 }

@@ -97,12 +97,16 @@ public final class Bootstrapped {
         return new Bootstrapped(root);
     }
 
-    /** Runs the script there, with nothing in its environment but that. */
+    /** Runs the script there, with nothing in its environment but that. Only a later run gets an Outrider. */
     public static Ended run(Path root, Map<String, String> settings, String... options) {
         List<String> words =
                 new ArrayList<>(List.of("helm-free-deploy/bootstrap.sh", "--no-input", "--root", root.toString()));
         words.addAll(List.of(options));
-        return script(words, settings);
+        Map<String, String> environment = new HashMap<>(settings);
+        if (Files.exists(root.resolve("etc/bolabaden/node.env"))) {
+            environment.putIfAbsent("OUTRIDER", InProcessOutrider.PATH);
+        }
+        return script(words, environment);
     }
 
     static Ended script(List<String> words, Map<String, String> settings) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.bolabaden.outrider.config.registry.edit.TraefikEntryPoints;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,38 @@ class TraefikEntryPointNamesTest {
                         one -> assertThat(((Map<?, ?>) one).get("reusePort")).isEqualTo(true));
         assertThat(node.etc().resolve("address-guard.nft")).content().contains("{ 80,443,2222,8883 }");
         assertThat(install(0)).contains("nothing to do");
+    }
+
+    @Test
+    void aFirstRunKnowsTheEntryPointsOfItsTemplateWithoutOutrider() {
+        assertThat(Deployment.text(node.state().resolve("made/entry-points")).lines())
+                .isEqualTo(TraefikEntryPoints.of(Deployment.text(traefik)));
+    }
+
+    @Test
+    void onlyAnEditNeedsOutriderAndADryRunSaysWhatItCouldNotCheck() {
+        Map<String, String> without = Map.of("OUTRIDER", root.resolve("none").toString());
+        assertThat(Bootstrapped.run(root, without, "--set", "TRAEFIK_READ_TIMEOUT=1h")
+                        .exit())
+                .isZero();
+        node.edit(traefik, "level: INFO", "level: DEBUG");
+        Map<String, String> before = Bootstrapped.tree(root);
+
+        Bootstrapped.Ended dry = Bootstrapped.run(root, without, "--dry-run");
+        Bootstrapped.Ended real = Bootstrapped.run(root, without);
+
+        assertThat(dry.exit()).as(dry.said()).isZero();
+        assertThat(dry.said()).contains("only the real run can merge and check your edits");
+        assertThat(real.exit()).isEqualTo(2);
+        assertThat(real.said()).contains("nothing was changed", "--executable");
+        assertThat(Bootstrapped.tree(root)).isEqualTo(before);
+    }
+
+    @Test
+    void aSyntaxErrorIsNamedWithItsLine() {
+        node.edit(traefik, "global: {", "global: }{");
+
+        assertThat(install(2)).contains(traefik + " has a syntax error in line 3", "nothing was changed");
     }
 
     @Test

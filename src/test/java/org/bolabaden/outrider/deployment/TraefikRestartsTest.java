@@ -19,10 +19,15 @@ class TraefikRestartsTest {
             for part in messages settings files merge containers fleet/members; do . $HERE/lib/$part.sh; done
             SETTINGS=([NODE]=one [NODES]="one=10.8.0.1 two=10.8.0.2" [PROFILES]=edge [BOLABADEN_ETC]=$DIR [BOLABADEN_STATE]=$DIR)
             WRITE=yes MEMBERS=one=10.8.0.1
+            outrider_alone() { "$OUTRIDER" "$@"; }
+            outrider_on() { "$OUTRIDER" node "${@:2}" </dev/null; }
+            has_outrider() { true; }
             install_file() {
-                printf '%s:\\n  trustedIPs:\\n    @TRUSTED_NODES@\\n    - %s\\n' proxyProtocol "$FIRST" forwardedHeaders "$SECOND" |
+                printf 'entryPoints:\\n  web:\\n    proxyProtocol:\\n      trustedIPs:\\n        @TRUSTED_NODES@\\n' |
                     put_merged none "$DIR/traefik/traefik.yml"
             }
+            install_file
+            echo "        - $OWN" >>"$DIR/traefik/traefik.yml"
             install_file
             rm "$(unfinished)"
             TOUCHED=()
@@ -39,16 +44,16 @@ class TraefikRestartsTest {
     @TempDir
     Path directory;
 
-    private String change(String first, String second, String added, String removed, String meanwhile) {
+    private String change(String own, String added, String removed, String meanwhile) {
         return Bootstrapped.script(
                         List.of("bash", "-euo", "pipefail", "-c", CHANGE),
                         Map.of(
                                 "DIR",
                                 directory.toString(),
-                                "FIRST",
-                                first,
-                                "SECOND",
-                                second,
+                                "OUTRIDER",
+                                InProcessOutrider.PATH,
+                                "OWN",
+                                own,
                                 "ADDED",
                                 added,
                                 "REMOVED",
@@ -60,16 +65,13 @@ class TraefikRestartsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            192.0.2.1   | 192.0.2.1   | 10.8.0.3 | ''       | restart
-            10.8.0.0/24 | 192.0.2.1   | 10.8.0.3 | ''       | restart
-            10.8.0.0/30 | 10.8.0.0/30 | 10.8.0.4 | ''       | restart
-            10.8.0.0/24 | "10.8.0.3"  | 10.8.0.3 | ''       | leave
-            fd00::3     | fd00::3     | fd00::3  | ''       | leave
-            192.0.2.1   | 192.0.2.1   | ''       | 10.8.0.2 | restart
-            10.0.0.0/8  | 10.8.0.0/24 | ''       | 10.8.0.2 | leave
+            192.0.2.1   | 10.8.0.3 | ''       | restart
+            10.8.0.0/24 | 10.8.0.3 | ''       | leave
+            192.0.2.1   | ''       | 10.8.0.2 | restart
+            10.0.0.0/8  | ''       | 10.8.0.2 | leave
             """)
-    void whatIsSaidIsDone(String first, String second, String added, String removed, String planned) {
-        String said = change(first, second, added, removed, "");
+    void whatIsSaidIsDone(String own, String added, String removed, String planned) {
+        String said = change(own, added, removed, "");
 
         assertThat(said.lines()).last().isEqualTo(planned);
         assertThat(said.contains("restart Traefik for that on one")).as(said).isEqualTo(planned.equals("restart"));
@@ -77,8 +79,7 @@ class TraefikRestartsTest {
 
     @Test
     void aRangeThatTraefikHasNotLoadedSparesNothing() {
-        String said = change(
-                "192.0.2.1", "192.0.2.1", "10.8.0.3", "", "sed -i 's,192.0.2.1,10.8.0.0/24,' $DIR/traefik/traefik.yml");
+        String said = change("192.0.2.1", "10.8.0.3", "", "sed -i 's,192.0.2.1,10.8.0.0/24,' $DIR/traefik/traefik.yml");
 
         assertThat(said).contains("restart Traefik for that on one");
         assertThat(said.lines()).last().isEqualTo("restart");

@@ -148,6 +148,7 @@ class UpgradedSettingsTest {
     @Test
     void aListThatTheNodesCannotJoinIsNamedAndNothingIsWritten() {
         node.edit(file, ADDRESS, ADDRESS + "    forwardedHeaders:\n      trustedIPs: *cdn\n");
+        node.edit(file, "\nentryPoints:", "\nx-cdn: &cdn [198.51.100.0/24]\nentryPoints:");
         Map<String, String> before = Bootstrapped.tree(root);
 
         Bootstrapped.Ended ended = Bootstrapped.run(root, Map.of());

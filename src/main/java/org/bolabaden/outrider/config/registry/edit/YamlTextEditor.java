@@ -143,10 +143,10 @@ record YamlTextEditor(String text) {
 
     /** Returns the value at those keys on one line, in a spelling that is valid in both of YAML's styles. */
     Optional<String> value(List<String> path) {
-        return at(path).map(this::onOneLine);
+        return at(path).map(YamlTextEditor::onOneLine);
     }
 
-    private String onOneLine(Node node) {
+    static String onOneLine(Node node) {
         if (node instanceof ScalarNode scalar) {
             String value = scalar.getValue();
             return scalar.isPlain() && value.matches("[\\w./-]([\\w./:@-]*[\\w/])?")

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry.edit.merge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.edit.TrustedNodes;
 
 /**
  * The lines of traefik.yml with the nodes' addresses. They are folded into the template's placeholder for a merge, so
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  * lines into a new file.
  */
 final class NodeLines {
-    static final String MARK = "# a node, kept by bootstrap.sh";
+    static final String MARK = TrustedNodes.MARK;
     static final String PLACEHOLDER = "@TRUSTED_NODES@";
 
     private NodeLines() {}
