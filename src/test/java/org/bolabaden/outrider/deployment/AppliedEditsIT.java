@@ -141,6 +141,8 @@ class AppliedEditsIT {
 
         assertThat(fleet.read(2, STATIC).orElseThrow()).contains("181s", "WARN");
         assertThat(fleet.runsItsSettings(2)).isTrue();
+        // The other tests expect no edit that is still to be shared.
+        said(0, fleet.apply(2));
     }
 
     @Test
