@@ -58,7 +58,7 @@ class NodesComeAndGoIT {
                 """);
 
         assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh"))
-                .contains("stays in service", "replace docker-filter haproxy outrider traefik", "is up to date");
+                .contains("stays in service", "replace outrider traefik", "is up to date");
         first.sh("rm -r /run/checkout /run/home/helm-free-deploy");
 
         assertThat(whatNamesTheNodes(first).getLast())
