@@ -154,7 +154,7 @@ class ArchitectureTest {
 
     /**
      * A path is known only at run time, so the rule covers all writing by the fleet, the plan, the appliers and their
-     * wiring. They save their state through {@code StateFile}, but for the four classes named here, whose files are no JSON.
+     * wiring. They save their state through {@code StateFile}, but for the three classes named here, whose files are no JSON.
      */
     @Test
     void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {
@@ -164,8 +164,7 @@ class ArchitectureTest {
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);
 
-        assertThat(writers)
-                .containsOnly("CertificateStore", "DockerFilter", "OrderStateFiles", "OutriderUpgradeDetector");
+        assertThat(writers).containsOnly("CertificateStore", "DockerFilter", "OrderStateFiles");
     }
 
     @Test

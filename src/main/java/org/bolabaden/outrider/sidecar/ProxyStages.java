@@ -36,7 +36,6 @@ record ProxyStages(
             ConfigurationStages configuration,
             HealthCheckStages checks,
             PrimaryTrackingStage primaries,
-            boolean upgraded,
             Optional<BackgroundOtlpExporter> otlp,
             Supplier<Stages> stages) {
         primaries.adoptPools(configuration.formerPools());
@@ -51,7 +50,6 @@ record ProxyStages(
         HaproxyHealthFeedback feedback = new HaproxyHealthFeedback(stages, checks, haproxyMetrics);
         Optional<HaproxySyncStage> haproxy = HaproxySyncStage.of(
                 context.settings(),
-                upgraded,
                 events,
                 new HaproxySyncStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.registerUp(context.meters()));

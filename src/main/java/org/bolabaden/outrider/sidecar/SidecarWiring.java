@@ -21,7 +21,6 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyDiscoveryStage;
-import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.config.distribution.replication.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -129,7 +128,6 @@ class SidecarWiring {
         lifecycle.addAll(List.of(new StageFailureTracker(events, lifecycle::heartbeats)));
         Optional<BackgroundOtlpExporter> otlp = BackgroundOtlpExporter.start(
                 settings, version, events, new BackgroundOtlpExporter.Series(prometheus, this::series), clock);
-        boolean upgraded = OutriderUpgradeDetector.ranHere(settings.stateDir());
 
         ServicesExpectedAfterRestore.keepExpected(settings.node(), settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, httpVertx);
@@ -141,7 +139,7 @@ class SidecarWiring {
         PrimaryTrackingStage primaries = new PrimaryTrackingStage(
                 sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
 
-        ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
+        ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), callbacks);
         stages = new Stages(
                 version,

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.sync.OutriderUpgradeDetector;
 import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.KnownNodes;
@@ -54,7 +53,6 @@ final class StageLifecycle {
         stages().planner().start();
         Configuration running = stages().running();
         followed = Optional.of(running);
-        OutriderUpgradeDetector.mark(running.settings().stateDir());
         all.forEach(stage -> {
             stage.start();
             stage.configure(running);

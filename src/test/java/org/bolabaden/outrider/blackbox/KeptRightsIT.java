@@ -22,8 +22,6 @@ class KeptRightsIT {
     private static final Set<String> WITHOUT_TEXT = Set.of(
             "lock",
             "outputs/lock",
-            "maintenance-is-the-operators",
-            "server-names-are-the-users",
             "agent-check-by-weight",
             "api.sock");
 

@@ -33,7 +33,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileSnapshot;
-import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
+import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesFile;
 import org.bolabaden.outrider.apply.haproxy.traffic.BalancingConfigReader;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
@@ -78,8 +78,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
             HaproxyReconcileLoop.FirstContactListener firstContact,
             TrafficCountersListener traffic) {}
 
-    private HaproxySyncStage(
-            String socket, NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
+    private HaproxySyncStage(String socket, NodeSettings settings, EventSink events, Listeners listeners) {
         List<NodeSettings.Template> ours = settings.templates().stream()
                 .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .toList();
@@ -104,7 +103,7 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
         reconcileLoop = new HaproxyReconcileLoop(
                 runtime,
                 files,
-                ServerOverridesBeforeRestart.in(settings.stateDir(), upgraded, events),
+                Optional.of(new ServerOverridesFile(settings.stateDir(), events)),
                 events,
                 listeners.metrics(),
                 listeners.firstContact(),
@@ -121,14 +120,9 @@ public final class HaproxySyncStage implements Stage, DiagnosticsProvider {
 
     /**
      * Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work.
-     *
-     * @param upgraded what {@code OutriderUpgradeDetector.ranHere} returned
      */
-    public static Optional<HaproxySyncStage> of(
-            NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
-        return settings.haproxy()
-                .socket()
-                .map(socket -> new HaproxySyncStage(socket, settings, upgraded, events, listeners));
+    public static Optional<HaproxySyncStage> of(NodeSettings settings, EventSink events, Listeners listeners) {
+        return settings.haproxy().socket().map(socket -> new HaproxySyncStage(socket, settings, events, listeners));
     }
 
     /**

@@ -57,7 +57,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         return singlePrimary && now.disabledInFile();
     }
 
-    /** A mark that Outrider has no record of is the operator's, unless an earlier release may have left it. */
+    /** A mark that Outrider has no record of is the operator's, unless the server is one of Outrider's own. */
     private boolean keepsOperatorsMark(Server server) {
         return !singlePrimary && (server.followed() || !constraints.mayHaveMarked(server.ref()));
     }
@@ -66,7 +66,7 @@ record HandWrittenBackendCommandPlanner(ServerChangeConstraints constraints, boo
         return constraints.of(now).override().down();
     }
 
-    /** Resumes the checks that an earlier release paused when it marked the server down. */
+    /** Resumes the checks that were paused when the server was marked down. */
     private void resumeChecks(ServerState now, List<RuntimeApiCommand> commands) {
         if (isHeld(now)) {
             // This hold has paused nothing, so the pause is the operator's.

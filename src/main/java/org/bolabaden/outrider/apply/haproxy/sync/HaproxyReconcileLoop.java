@@ -95,7 +95,7 @@ public final class HaproxyReconcileLoop implements Stage {
     public HaproxyReconcileLoop(
             RuntimeSocket socket,
             HaproxyConfigLocator locator,
-            ServerOverridesBeforeRestart earlier,
+            Optional<ServerOverridesFile> overrides,
             EventSink events,
             ReconcileMetricsListener listener,
             FirstContactListener firstContact,
@@ -108,7 +108,7 @@ public final class HaproxyReconcileLoop implements Stage {
         this.listener = listener;
         this.firstContact = firstContact;
         this.primaryListener = primaryListener;
-        this.reconciler = new HaproxyReconciler(socket, locator, earlier, events, listener, primaryListener, ticker);
+        this.reconciler = new HaproxyReconciler(socket, locator, overrides, events, listener, primaryListener, ticker);
         this.access = new SocketAdminAccessStatus(socket);
         this.unreachable = new TrackedFault(events);
         this.worker = new PeriodicWorker(

@@ -55,7 +55,7 @@ final class HaproxyReconciler {
     private final CommandSender sender;
     private final DriftDetector drift;
     private final HaproxyConfigLocator locator;
-    private final ServerOverridesBeforeRestart earlier;
+    private final Optional<ServerOverridesFile> overrides;
     private final UndoOnExitCommands undoOnExit;
     private final ListeningPorts ports;
     private final StickTables stickTables;
@@ -70,7 +70,7 @@ final class HaproxyReconciler {
     HaproxyReconciler(
             RuntimeSocket socket,
             HaproxyConfigLocator locator,
-            ServerOverridesBeforeRestart earlier,
+            Optional<ServerOverridesFile> overrides,
             EventSink events,
             ReconcileMetricsListener listener,
             PrimaryFailoverListener primaryListener,
@@ -79,7 +79,7 @@ final class HaproxyReconciler {
         this.socket = socket;
         this.ticker = ticker;
         this.locator = locator;
-        this.earlier = earlier;
+        this.overrides = overrides;
         this.undoOnExit = new UndoOnExitCommands(socket, ticker);
         this.ports = new ListeningPorts(socket);
         this.stickTables = new StickTables(socket);
@@ -97,7 +97,7 @@ final class HaproxyReconciler {
     /** Lets go of HAProxy, and waits until our changes are on the disk. */
     void close() {
         undoOnExit.close();
-        earlier.file().ifPresent(ServerOverridesFile::close);
+        overrides.ifPresent(ServerOverridesFile::close);
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
@@ -135,7 +135,7 @@ final class HaproxyReconciler {
 
         removed.read(now, ticker.nanos());
         if (before == null) {
-            records.start(earlier, now, files.ofUser());
+            records.start(overrides, now);
         } else {
             records.read(now);
         }
@@ -244,7 +244,7 @@ final class HaproxyReconciler {
                     drift.forget();
                 }
                 records.settled(reading(state));
-                earlier.file().ifPresent(saved -> saved.save(records.handWritten()));
+                overrides.ifPresent(saved -> saved.save(records.handWritten()));
                 lastSnapshot = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
             }
@@ -436,7 +436,7 @@ final class HaproxyReconciler {
         sender.send(records.undoOfWeights(actual, files), actual);
         // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
         undoOnExit.leave(List.of(), actual);
-        earlier.file().ifPresent(saved -> saved.save(records.handWritten()));
+        overrides.ifPresent(saved -> saved.save(records.handWritten()));
     }
 
     private void anotherWorker() {

@@ -37,8 +37,6 @@ record ServerChangeConstraints(
 
     /** Returns true if an Outrider may have marked the server down, although no record says so. */
     boolean mayHaveMarked(ServerRef server) {
-        return records.apply(server).traces().foundMarkedDown()
-                || !files.ofUser().has(server.backend())
-                || files.ofUser().isOutriders(server);
+        return !files.ofUser().has(server.backend()) || files.ofUser().isOutriders(server);
     }
 }

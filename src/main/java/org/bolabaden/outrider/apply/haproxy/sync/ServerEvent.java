@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -24,13 +23,6 @@ sealed interface ServerEvent {
      */
     record NewWorker(Optional<ServerState> before, Optional<ServerState> now, boolean inWeightedPool)
             implements ServerEvent {}
-
-    /**
-     * The earlier process was of a release that recorded nothing.
-     *
-     * @param keptDeadInMaintenance whether that release set maintenance and zero weights on any server
-     */
-    record Upgraded(ServerState now, boolean keptDeadInMaintenance, UserHaproxyConfig files) implements ServerEvent {}
 
     /** HAProxy was read in full. */
     record Read(Optional<ServerState> now) implements ServerEvent {}

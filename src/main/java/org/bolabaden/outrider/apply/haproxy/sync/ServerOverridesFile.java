@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps Outrider's changes to hand-written servers in the state directory, so that the next process can tell them from
  * an operator's. It writes in the background, because a failover must not wait for a disk.
  */
-final class ServerOverridesFile implements AutoCloseable {
+public final class ServerOverridesFile implements AutoCloseable {
     private static final String NAME = "haproxy-changes.json";
     private static final StateFile<Stored> FILE =
             StateFile.of(Stored.class, "changes to HAProxy's servers").indented();
@@ -61,7 +61,7 @@ final class ServerOverridesFile implements AutoCloseable {
         }
     }
 
-    ServerOverridesFile(Path stateDirectory, EventSink events) {
+    public ServerOverridesFile(Path stateDirectory, EventSink events) {
         this.path = stateDirectory.resolve(NAME);
         this.events = events;
         this.writer = new FailureReportingStateWriter(

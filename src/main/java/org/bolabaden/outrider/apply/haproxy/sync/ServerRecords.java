@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.RecognizableWeightScaler;
-import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -77,8 +76,8 @@ final class ServerRecords {
     }
 
     /** Finds the changes that the previous process has left in HAProxy. */
-    void start(ServerOverridesBeforeRestart earlier, ActualState actual, UserHaproxyConfig files) {
-        earlier.file()
+    void start(Optional<ServerOverridesFile> overrides, ActualState actual) {
+        overrides
                 .map(ServerOverridesFile::read)
                 .ifPresent(saved -> tell(
                         actual.servers().keySet(),
@@ -87,10 +86,6 @@ final class ServerRecords {
                                 actual.server(server))));
         read(actual);
         newWorker(Map.of(), actual);
-        if (earlier.upgraded() || earlier.byNames()) {
-            actual.servers()
-                    .forEach((server, now) -> take(server, new ServerEvent.Upgraded(now, earlier.upgraded(), files)));
-        }
     }
 
     void read(ActualState actual) {

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ServiceToHaproxyMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -45,7 +44,6 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * event       change
  * Restored    the stored override counts; without a file, maintenance is noted as unexplained
  * NewWorker   what was learnt of the last worker is forgotten, and leftovers of ours are adopted ({@link Traces})
- * Upgraded    the states and weights of a release without records are adopted
  * Read        the override loses what a reload or an operator has undone
  * Translated  a moved server, or an ejected one that was set up, stops all actions ({@link Overrules})
  * Compared    a drain or weight that agrees with the plan is adopted, and the {@link Outage} goes on or ends
@@ -73,12 +71,8 @@ final class ServerTransitions {
                         .with(new Standing.Plain())
                         .with(record.overrules().inNewWorker())
                         .with(check.inNewWorker());
-            case ServerEvent.Upgraded upgraded -> upgraded(record, upgraded);
             case ServerEvent.Read(var now) ->
-                record.with(now.map(record.override()::stillIn).orElse(OutriderServerOverride.NONE))
-                        .with(record.traces()
-                                .foundMarkedDown(record.traces().foundMarkedDown()
-                                        && now.filter(ServerState::markedDown).isPresent()));
+                record.with(now.map(record.override()::stillIn).orElse(OutriderServerOverride.NONE));
             case ServerEvent.Translated(var view) ->
                 translated(record.with(record.overrules().at(view.nanos())), view);
             case ServerEvent.Compared compared -> compared(record, compared);
@@ -100,24 +94,6 @@ final class ServerTransitions {
             case ServerEvent.Renewed(long nanos) ->
                 record.with(check.renewed(record.hold().renewed(), nanos));
         };
-    }
-
-    /** Those releases also ruled the backends of a user whose servers were all named {@code host:port}. */
-    private static ServerRecord upgraded(ServerRecord record, ServerEvent.Upgraded event) {
-        ServerState now = event.now();
-        OutriderServerOverride ours = record.override();
-        if (event.keptDeadInMaintenance()) {
-            ours = now.weight() == 0 ? ours.withWeight(Optional.of(0)) : ours;
-            ours = now.admin() == Admin.MAINT ? ours.withAdmin(Admin.MAINT) : ours;
-        }
-        if (event.files().has(now.ref().backend())
-                && ServiceToHaproxyMapping.isOurs(now.ref().server())
-                && !now.disabledInFile()) {
-            ours = ours.withAdmin(now.admin())
-                    .withWeight(Optional.of(now.weight()))
-                    .stillIn(now);
-        }
-        return record.with(ours).with(record.traces().foundMarkedDown(now.markedDown()));
     }
 
     private static ServerRecord translated(ServerRecord record, ServerView view) {

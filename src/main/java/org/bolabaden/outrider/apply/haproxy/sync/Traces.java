@@ -14,26 +14,16 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param held whether we have ever held it down
  * @param operatorsWeight the weight that an operator or an agent has given it
  * @param foundInMaintenance true if it was in maintenance at a start without a record
- * @param foundMarkedDown true if it was marked down at an upgrade. Earlier releases paused its checks for that
  */
-record Traces(
-        boolean lowered,
-        boolean held,
-        OptionalInt operatorsWeight,
-        boolean foundInMaintenance,
-        boolean foundMarkedDown) {
-    static final Traces NONE = new Traces(false, false, OptionalInt.empty(), false, false);
+record Traces(boolean lowered, boolean held, OptionalInt operatorsWeight, boolean foundInMaintenance) {
+    static final Traces NONE = new Traces(false, false, OptionalInt.empty(), false);
 
     Traces foundInMaintenance(boolean found) {
-        return new Traces(lowered, held, operatorsWeight, found, foundMarkedDown);
-    }
-
-    Traces foundMarkedDown(boolean found) {
-        return new Traces(lowered, held, operatorsWeight, foundInMaintenance, found);
+        return new Traces(lowered, held, operatorsWeight, found);
     }
 
     private Traces with(boolean everLowered, boolean everHeld, OptionalInt operators) {
-        return new Traces(everLowered, everHeld, operators, foundInMaintenance, foundMarkedDown);
+        return new Traces(everLowered, everHeld, operators, foundInMaintenance);
     }
 
     /** Remembers the changes that HAProxy has now, since a state file may save them. */

@@ -21,7 +21,6 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyReconcileLoop;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
-import org.bolabaden.outrider.apply.haproxy.sync.ServerOverridesBeforeRestart;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -61,7 +60,7 @@ final class SwitchedHaproxy implements AutoCloseable {
         reconcileLoop = new HaproxyReconcileLoop(
                 new RuntimeSocket(relay.address()),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
-                ServerOverridesBeforeRestart.NONE,
+                Optional.empty(),
                 events::add,
                 listener,
                 actual -> 0,

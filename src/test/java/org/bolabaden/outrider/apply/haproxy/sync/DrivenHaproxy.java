@@ -32,10 +32,6 @@ public final class DrivenHaproxy implements AutoCloseable {
     }
 
     DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstContactListener meeting) {
-        this(haproxy, meeting, false);
-    }
-
-    DrivenHaproxy(HaproxyProcess haproxy, HaproxyReconcileLoop.FirstContactListener meeting, boolean upgraded) {
         this.haproxy = haproxy;
         ReconcileMetricsListener listener = new ReconcileMetricsListener() {
             @Override
@@ -48,18 +44,18 @@ public final class DrivenHaproxy implements AutoCloseable {
                 drifts.addAndGet(settings);
             }
         };
-        ServerOverridesBeforeRestart earlier = new ServerOverridesBeforeRestart(Optional.empty(), upgraded, false);
-        reconcileLoop = reconcileLoop(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
-            @Override
-            public long nanos() {
-                return System.nanoTime() + skipped.get();
-            }
+        reconcileLoop =
+                reconcileLoop(haproxy.runtime(), Optional.empty(), events::add, listener, meeting, new Ticker() {
+                    @Override
+                    public long nanos() {
+                        return System.nanoTime() + skipped.get();
+                    }
 
-            @Override
-            public void sleep(long nanos) {
-                Ticker.SYSTEM.sleep(nanos);
-            }
-        });
+                    @Override
+                    public void sleep(long nanos) {
+                        Ticker.SYSTEM.sleep(nanos);
+                    }
+                });
         reconcileLoop.start();
     }
 
@@ -69,12 +65,12 @@ public final class DrivenHaproxy implements AutoCloseable {
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyReconcileLoop.FirstContactListener meeting) {
-        return reconcileLoop(socket, ServerOverridesBeforeRestart.NONE, events, listener, meeting, Ticker.SYSTEM);
+        return reconcileLoop(socket, Optional.empty(), events, listener, meeting, Ticker.SYSTEM);
     }
 
     static HaproxyReconcileLoop reconcileLoop(
             RuntimeSocket socket,
-            ServerOverridesBeforeRestart earlier,
+            Optional<ServerOverridesFile> overrides,
             EventSink events,
             ReconcileMetricsListener listener,
             HaproxyReconcileLoop.FirstContactListener meeting,
@@ -82,7 +78,7 @@ public final class DrivenHaproxy implements AutoCloseable {
         return new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
-                earlier,
+                overrides,
                 events,
                 listener,
                 meeting,

@@ -73,7 +73,7 @@ class OwnChangesHaproxyTest {
     private void startApplier() {
         reconcileLoop = DrivenHaproxy.reconcileLoop(
                 haproxy.runtime(),
-                ServerOverridesBeforeRestart.in(state, false, event -> {}),
+                Optional.of(new ServerOverridesFile(state, event -> {})),
                 event -> {},
                 listener,
                 actual -> 0,
@@ -237,7 +237,7 @@ class OwnChangesHaproxyTest {
     }
 
     @Test
-    void theReplicasThatAnEarlierReleaseLeftInMaintenanceAreGivenBack() throws IOException {
+    void theReplicasThatAreInMaintenanceWithoutARecordAreGivenBack() throws IOException {
         start("check inter 500ms", "set server pool/two state maint", "set server pool/three state maint");
         apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2).maint(HOST, 3));
 
@@ -368,7 +368,7 @@ class OwnChangesHaproxyTest {
         HaproxyReconciler sync = new HaproxyReconciler(
                 haproxy.runtime(),
                 new HaproxyConfigLocator(Optional.empty(), List.of()),
-                ServerOverridesBeforeRestart.NONE,
+                Optional.empty(),
                 event -> {},
                 killed,
                 PrimaryFailoverListener.NONE,
@@ -394,24 +394,6 @@ class OwnChangesHaproxyTest {
         reconcileLoop.close();
 
         awaitServing(ADDRESSES.toArray(String[]::new));
-    }
-
-    @Test
-    void whatAnEarlierReleaseSetBecauseOfTheServersNamesIsUndone() throws IOException {
-        Files.createFile(state.resolve("maintenance-is-the-operators"));
-        names = ADDRESSES;
-        start(
-                "check inter 500ms",
-                "set server pool/127.0.0.1:1 state maint",
-                "set server pool/127.0.0.1:2 weight 0",
-                "set server pool/127.0.0.1:3 weight 100");
-
-        apply(pool().ready(HOST, 1).ready(HOST, 2).ready(HOST, 3));
-
-        awaitServing(ADDRESSES.toArray(String[]::new));
-        assertThat(haproxy.read().byBackend().get(POOL))
-                .extracting(ServerState::weight)
-                .containsOnly(10);
     }
 
     @Test

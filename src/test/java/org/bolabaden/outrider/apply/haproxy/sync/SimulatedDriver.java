@@ -89,7 +89,7 @@ public final class SimulatedDriver {
         reconcileLoop = new HaproxyReconcileLoop(
                 socket,
                 new HaproxyConfigLocator(Optional.of(around.configuration()), List.of(around.configuration())),
-                ServerOverridesBeforeRestart.NONE,
+                Optional.empty(),
                 around.events(),
                 ReconcileMetricsListener.NONE,
                 meeting,

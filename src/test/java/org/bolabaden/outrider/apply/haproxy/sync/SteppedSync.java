@@ -47,7 +47,7 @@ final class SteppedSync implements AutoCloseable {
         sync = new HaproxyReconciler(
                 new RuntimeSocket(haproxy.socket(), Duration.ofMinutes(1)),
                 new HaproxyConfigLocator(Optional.of(haproxy.file()), List.of()),
-                ServerOverridesBeforeRestart.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
+                Optional.of(new ServerOverridesFile(Files.createDirectories(directory.resolve(state)), _ -> {})),
                 _ -> {},
                 new ReconcileMetricsListener() {
                     @Override

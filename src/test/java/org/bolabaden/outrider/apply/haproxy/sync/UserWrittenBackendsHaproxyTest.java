@@ -133,22 +133,6 @@ class UserWrittenBackendsHaproxyTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatTheReleaseBeforeHadInMaintenanceComesBackOnceHaproxysCheckHasPassed(HaproxyVersion version)
-            throws IOException {
-        start(version);
-        driven.haproxy.byHand("set server database/one state maint");
-        driven.haproxy.byHand("set server database/two state maint");
-        driven.reconcileLoop.close();
-        driven = new DrivenHaproxy(driven.haproxy, actual -> 0, true);
-
-        driven.apply(database().ready("127.0.0.1", 11).ready("127.0.0.1", 12).plan());
-
-        eventually(() -> assertThat(server("one").serving()).isTrue());
-        assertThat(server("two")).returns(Admin.READY, ServerState::admin).returns(DOWN, ServerState::operational);
-    }
-
-    @ParameterizedTest
-    @EnumSource
     void theOnlyOneThatHaproxyHasUpGoesByAnOperatorsForceAlone(HaproxyVersion version) throws IOException {
         start(version, "set server database/standby state maint");
 
