@@ -19,11 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What is kept of the user's files is his alone, whatever the umask; what proxies and log collectors read stays theirs.
  */
 class KeptRightsIT {
-    private static final Set<String> WITHOUT_TEXT = Set.of(
-            "lock",
-            "outputs/lock",
-            "agent-check-by-weight",
-            "api.sock");
+    private static final Set<String> WITHOUT_TEXT = Set.of("lock", "outputs/lock", "api.sock");
 
     @TempDir
     Path directory;

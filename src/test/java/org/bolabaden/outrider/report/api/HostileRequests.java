@@ -54,7 +54,7 @@ public final class HostileRequests {
 
     /** A response is one line: HAProxy reads words of it. */
     private static Reading agent(Plan plan, String request) {
-        return AgentCheckReply.to(request, new NodeName("node1.bolabaden.org"), plan, Drains.NONE, Drains.NONE)
+        return AgentCheckReply.to(request, new NodeName("node1.bolabaden.org"), plan, Drains.NONE)
                 .map(line -> {
                     if (!line.endsWith("\n")) {
                         throw new IllegalStateException("an answer without an end: " + line);

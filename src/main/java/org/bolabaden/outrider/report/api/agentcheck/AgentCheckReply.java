@@ -18,8 +18,6 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 public final class AgentCheckReply {
     private static final int WHOLE = 100;
     private static final int MAX_REASON = 200;
-    // In the reply to an agent check, "ready" ends a server's drain in HAProxy, but also maintenance set by hand.
-    private static final String READY = "ready ";
 
     private AgentCheckReply() {}
 
@@ -27,27 +25,19 @@ public final class AgentCheckReply {
      * Returns the reply to an agent check.
      *
      * @param request the check's {@code agent-send} text: {@code SERVICE/HOST:PORT}, a node, or nothing for this node
-     * @param legacyDrains drains that have ended, for which an earlier release sent "drain" to HAProxy
      * @return empty if there is no reply; HAProxy then leaves its server as it is
      */
-    public static Optional<String> to(String request, NodeName self, Plan plan, Drains drains, Drains legacyDrains) {
+    public static Optional<String> to(String request, NodeName self, Plan plan, Drains drains) {
         String target = request.strip();
         if (target.indexOf('/') >= 0) {
-            return plan.services().values().stream()
-                    .flatMap(service -> service.servers().stream()
-                            .filter(server -> server.backend().id().toString().equalsIgnoreCase(target))
-                            .map(server -> of(
-                                    server,
-                                    legacyDrains
-                                            .covering(service.service(), server.backend())
-                                            .isPresent())))
+            return servers(plan)
+                    .filter(server -> server.backend().id().toString().equalsIgnoreCase(target))
+                    .map(AgentCheckReply::of)
                     .findFirst();
         }
         String node = target.isEmpty() ? self.value() : target;
         boolean known = node.equalsIgnoreCase(self.value()) || servers(plan).anyMatch(server -> isOn(server, node));
-        return known
-                ? Optional.of(isDrained(node, drains) ? up(0, false) : up(WHOLE, isDrained(node, legacyDrains)))
-                : Optional.empty();
+        return known ? Optional.of(up(isDrained(node, drains) ? 0 : WHOLE)) : Optional.empty();
     }
 
     private static Stream<ServerPlan> servers(Plan plan) {
@@ -64,15 +54,15 @@ public final class AgentCheckReply {
                         && of.node().value().equalsIgnoreCase(node));
     }
 
-    private static String up(long share, boolean ready) {
-        return (ready ? READY : "") + "up " + share + "%\n";
+    private static String up(long share) {
+        return "up " + share + "%\n";
     }
 
-    private static String of(ServerPlan server, boolean ready) {
+    private static String of(ServerPlan server) {
         return switch (server.admin()) {
-            case DRAIN -> up(0, false);
+            case DRAIN -> up(0);
             case MAINT -> "down #" + line(server.reason()) + "\n";
-            case READY -> up(share(server), ready);
+            case READY -> up(share(server));
         };
     }
 

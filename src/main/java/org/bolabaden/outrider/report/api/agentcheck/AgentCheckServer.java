@@ -6,9 +6,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -26,14 +24,11 @@ public final class AgentCheckServer implements AutoCloseable {
 
     private final Vertx vertx;
     private final Stages stages;
-    private final PreUpgradeDrainTracker earlier;
     private final NetServer server;
 
     private AgentCheckServer(Vertx vertx, Stages stages) {
         this.vertx = vertx;
         this.stages = stages;
-        this.earlier = PreUpgradeDrainTracker.at(
-                stages.settings().stateDir(), stages.drains().inForce());
         this.server = vertx.createNetServer(
                         new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
                 .connectHandler(this::accept);
@@ -66,13 +61,11 @@ public final class AgentCheckServer implements AutoCloseable {
     }
 
     private void respond(NetSocket socket, Buffer request) {
-        Drains drains = stages.drains().inForce();
         AgentCheckReply.to(
                         request.toString(StandardCharsets.UTF_8),
                         stages.settings().node(),
                         stages.plan(),
-                        drains,
-                        earlier.over(drains, Instant.now()))
+                        stages.drains().inForce())
                 .ifPresentOrElse(reply -> socket.write(reply).onComplete(done -> socket.close()), () -> socket.close());
     }
 

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.report.api.agentcheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class AgentCheckReplyTest {
     private static final NodeName SELF = new NodeName("node1");
@@ -33,7 +31,7 @@ class AgentCheckReplyTest {
         Plan plan = new Plan(
                 1,
                 Map.of(service.name(), new ServicePlan(service, List.of(server), Optional.empty(), Map.of(), false)));
-        return AgentCheckReply.to(request, SELF, plan, drains, Drains.NONE);
+        return AgentCheckReply.to(request, SELF, plan, drains);
     }
 
     private static Optional<String> asked(String request, Drains drains) {
@@ -72,20 +70,5 @@ class AgentCheckReplyTest {
         assertThat(asked(request, ServerPlan.Admin.MAINT, 100, Drains.NONE)).contains("down #its check failed\n");
         assertThat(asked("site/node2:81", ServerPlan.Admin.READY, 100, Drains.NONE))
                 .isEmpty();
-    }
-
-    @Test
-    void whoWasToldToDrainByAnEarlierReleaseIsReleasedForAMinute(@TempDir Path state) {
-        Drains before = drained("node1");
-        PreUpgradeDrainTracker earlier = PreUpgradeDrainTracker.at(state, before);
-        Instant end = Instant.EPOCH.plusSeconds(100);
-
-        assertThat(earlier.over(before, end)).isEqualTo(Drains.NONE);
-        assertThat(AgentCheckReply.to("", SELF, new Plan(1, Map.of()), Drains.NONE, earlier.over(Drains.NONE, end)))
-                .contains("ready up 100%\n");
-        assertThat(earlier.over(Drains.NONE, end.plusSeconds(61))).isEqualTo(Drains.NONE);
-        assertThat(PreUpgradeDrainTracker.at(state, before).over(Drains.NONE, end))
-                .as("this release says it by weight")
-                .isEqualTo(Drains.NONE);
     }
 }
