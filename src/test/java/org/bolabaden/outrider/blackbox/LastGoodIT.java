@@ -171,7 +171,7 @@ class LastGoodIT {
         assertThat(sidecar.get("/api/v1/backends").json()).hasSize(6);
 
         sidecar.stop();
-        sidecar.services(services(1, 1)).start("--force");
+        sidecar.services(services(1, 1)).start("--allow-shrink");
         awaitServed(names(1, 1));
     }
 

@@ -109,18 +109,13 @@ public final class DrainCommand extends JsonOutputBaseCommand {
     }
 
     private ObjectNode request() {
-        ObjectNode request = JsonNodeFactory.instance
+        return JsonNodeFactory.instance
                 .objectNode()
                 .put("reason", reason)
                 .put("for", time)
-                .put("force", force);
-        // These fields are sent only when set, because a sidecar of an earlier release does not know them.
-        if (message != null) {
-            request.put("message", message);
-        }
-        if (acceptDowntime) {
-            request.put("accept_downtime", true);
-        }
-        return movePrimary ? request.put("move_primary", true) : request;
+                .put("force", force)
+                .put("message", message)
+                .put("accept_downtime", acceptDowntime)
+                .put("move_primary", movePrimary);
     }
 }

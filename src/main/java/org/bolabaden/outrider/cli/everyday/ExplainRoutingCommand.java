@@ -89,9 +89,7 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
         });
     }
 
-    /**
-     * Returns a client's steps; empty for a service without a host name, and from the sidecar of an earlier release.
-     */
+    /** Returns a client's steps; empty for a service without a host name. */
     private Optional<NameJson> steps(SidecarClient sidecar) throws IOException {
         try {
             return Optional.of(

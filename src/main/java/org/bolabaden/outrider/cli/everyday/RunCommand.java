@@ -44,7 +44,7 @@ public final class RunCommand extends BaseCommand {
     private final PrintStream errors = System.err;
 
     @Option(
-            names = {"--allow-shrink", "--force"},
+            names = "--allow-shrink",
             description = "Start even if services.yaml drops over half of the services or backends")
     private boolean force;
 

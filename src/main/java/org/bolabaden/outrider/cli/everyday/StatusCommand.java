@@ -110,8 +110,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
         List<Uptime> uptime = IncidentsCommand.uptime(client, one.name());
         List<Incident> incidents =
                 client.list("/api/v1/incidents?limit=5&about=" + SidecarClient.encode(one.name()), Incident.class);
-        Optional<OverviewJson> hitBy = status.overview()
-                .map(all -> all.takingDown(one.name()))
+        Optional<OverviewJson> hitBy = Optional.of(status.overview().takingDown(one.name()))
                 .filter(own -> !own.causes().isEmpty());
         return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), wrapping(terminal -> {
             StatusTable.printIsolation(terminal, status.isolation());
@@ -130,8 +129,7 @@ public final class StatusCommand extends JsonOutputBaseCommand {
         JsonNode response = client.get("/api/v1/status");
         StatusJson.Status status = ApiJsonMapper.read(response, StatusJson.Status.class);
 
-        // Also print the full table for a sidecar of an earlier release, which sends no summary of what is wrong.
-        boolean table = all || failed || watch || status.overview().isEmpty();
+        boolean table = all || failed || watch;
         boolean brief = !table && status.isolation().isEmpty();
         List<ServiceJson.Service> services =
                 json() ? List.of() : client.list("/api/v1/services?brief=" + brief, ServiceJson.Service.class);

@@ -13,7 +13,6 @@ import org.bolabaden.outrider.cli.terminal.AlternateScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.RedisPrimaryText;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -137,7 +136,7 @@ record StatusSummaryPrinter(StatusJson.Status status, List<Service> services) {
 
     /** Returns the services that a reported fault mentions, even if their checks pass. */
     private Set<String> blamed() {
-        return status.overview().map(OverviewJson::causes).orElse(List.of()).stream()
+        return status.overview().causes().stream()
                 .filter(cause -> cause.condition().isBad())
                 .flatMap(StatusSummaryPrinter::named)
                 .collect(Collectors.toSet());

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.cli.inspect;
 
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Locale;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChange.WithheldAction;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
@@ -49,7 +48,7 @@ public final class DryRunReportCommand extends JsonOutputBaseCommand {
                             gap.seconds(),
                             gap.began().truncatedTo(ChronoUnit.SECONDS),
                             why(gap))));
-            report.backends().orElse(List.of()).forEach(backend -> print(terminal, backend));
+            report.backends().forEach(backend -> print(terminal, backend));
             print(terminal, report.outages(), "AHEAD");
             print(terminal, report.slow(), "LASTED");
             print(terminal, report.unconfirmed(), "LASTED");

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.cli.inspect;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Objects;
 import org.bolabaden.outrider.cli.client.ApiJsonMapper;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -55,9 +54,8 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
                 .forEach(route -> out.printf(
                         "%s  %s%n",
                         terminal.strong("%-36s".formatted(route.service())), DiscoveredRouteText.origin(route)));
-        // A sidecar of an earlier release reports neither passthrough routes nor ports.
-        List<DiscoveredRoutesJson.Passed> passthrough = Objects.requireNonNullElse(all.passed(), List.of());
-        List<DiscoveredRoutesJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
+        List<DiscoveredRoutesJson.Passed> passthrough = all.passed();
+        List<DiscoveredRoutesJson.Port> ports = all.ports();
         if (all.routes().isEmpty()
                 && passthrough.isEmpty()
                 && ports.stream().noneMatch(DiscoveredRoutesJson.Port::labelled)) {
@@ -72,9 +70,8 @@ public final class ListDiscoveredRoutesCommand extends JsonOutputBaseCommand {
                 terminal.say("  " + home.reason());
             });
         }
-        // A sidecar of an earlier release reports neither unserved routes nor hops.
-        printUnserved(terminal, Objects.requireNonNullElse(all.unserved(), List.of()));
-        printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
+        printUnserved(terminal, all.unserved());
+        printHops(terminal, all.hops());
     }
 
     private static void printPassthrough(Terminal terminal, List<DiscoveredRoutesJson.Passed> passthrough) {

@@ -64,7 +64,7 @@ public final class StatusTable {
     /** Leaves out the notes on names that are not verified, since those have not failed. */
     public void printFailed(Terminal terminal) {
         printWithoutNotes(terminal);
-        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, false));
+        OverviewText.printNotes(terminal, status.overview(), false);
     }
 
     private void printWithoutNotes(Terminal terminal) {
@@ -105,7 +105,7 @@ public final class StatusTable {
 
     /** Prints the notes of the overview, which stand apart from its headline. */
     public void printNotes(Terminal terminal) {
-        status.overview().ifPresent(overview -> OverviewText.printNotes(terminal, overview, true));
+        OverviewText.printNotes(terminal, status.overview(), true);
     }
 
     public void printServices(Terminal terminal) {
@@ -119,7 +119,7 @@ public final class StatusTable {
 
     /** Prints the overview's headline, the state of the node, and at most the given number of causes. */
     public void printHead(Terminal terminal, int causes) {
-        status.overview().ifPresent(overview -> OverviewText.printHeadline(terminal, overview));
+        OverviewText.printHeadline(terminal, status.overview());
         PrintWriter out = terminal.out();
         StatusJson.RegistryStatus registry = status.registry();
         out.printf(
@@ -144,12 +144,7 @@ public final class StatusTable {
         status.outputs().stream()
                 .filter(output -> output.state().equals("live"))
                 .forEach(output -> output.reason().ifPresent(note -> out.println(output.output() + ": " + note)));
-        status.overview()
-                .ifPresentOrElse(
-                        overview -> OverviewText.printCauses(terminal, overview, causes),
-                        () -> terminal.remark("the running sidecar is older than this command and cannot list problems;"
-                                + " restart it with the new release, or"
-                                + " see 'outrider status --json'"));
+        OverviewText.printCauses(terminal, status.overview(), causes);
     }
 
     /** Prints a warning if the node seems to be cut off from the network. */

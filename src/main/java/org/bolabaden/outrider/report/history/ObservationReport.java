@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  * What an observing Outrider would have gained and risked in a period. Pure.
  *
  * @param observing false if Outrider manages HAProxy now, and adds no observations
- * @param backends what Outrider would have done to each backend; absent from the sidecar of an earlier release
+ * @param backends what Outrider would have done to each backend
  * @param unread the times of which the report knows nothing, because HAProxy's socket could not be read
  */
 @RegisterForReflection
@@ -22,7 +22,7 @@ public record ObservationReport(
         ObservationGroup outages,
         ObservationGroup slow,
         ObservationGroup unconfirmed,
-        Optional<List<DryRunBackendReport>> backends,
+        List<DryRunBackendReport> backends,
         List<Observation> unread)
         implements JsonRecord {
     /**
@@ -61,9 +61,9 @@ public record ObservationReport(
                         "Outrider would have kept a server out for",
                         only(Finding.UNCONFIRMED, all),
                         limit),
-                Optional.of(DryRunBackendReport.of(
+                DryRunBackendReport.of(
                         actions,
-                        all.stream().filter(one -> one.kind() != Finding.UNREAD).toList())),
+                        all.stream().filter(one -> one.kind() != Finding.UNREAD).toList()),
                 only(Finding.UNREAD, all).stream().limit(limit).toList());
     }
 

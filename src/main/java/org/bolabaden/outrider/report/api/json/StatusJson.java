@@ -52,7 +52,7 @@ public final class StatusJson {
             Optional<DnsJson.Summary> dns,
             Optional<String> discovery,
             List<ServiceJson.Backend> unhealthy,
-            Optional<OverviewJson> overview,
+            OverviewJson overview,
             Optional<List<String>> unverified) {}
 
     /**
@@ -157,7 +157,7 @@ public final class StatusJson {
                 backends.stream()
                         .filter(backend -> !backend.up() && !isAbsent(backend))
                         .toList(),
-                Optional.of(OverviewJson.of(overview)),
+                OverviewJson.of(overview),
                 Optional.of(overview.unverified()).filter(names -> !names.isEmpty()));
     }
 

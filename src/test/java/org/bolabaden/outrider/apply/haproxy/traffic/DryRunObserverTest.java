@@ -64,7 +64,7 @@ class DryRunObserverTest {
         assertThat(observed()).singleElement().asString().startsWith("unread ended: 60.0 s");
         ObservationReport report = ObservationReport.of(true, Map.of(), observer.unstored(), 10);
         assertThat(report.unread()).extracting(Observation::why).containsExactly("missing");
-        assertThat(report.backends()).contains(List.of());
+        assertThat(report.backends()).isEmpty();
     }
 
     private Stream<String> observed() {
