@@ -1,9 +1,6 @@
 package org.bolabaden.outrider.apply.render.model;
 
-/**
- * A record whose names the authors of templates use. docs/reference/templates.md lists these names, and every release
- * keeps them.
- */
+/** A record whose names the authors of templates use. docs/reference/templates.md lists these names. */
 public sealed interface DocumentedTemplateType
         permits TemplateModel,
                 HaproxyModel,

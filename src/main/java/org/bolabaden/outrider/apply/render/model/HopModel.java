@@ -106,14 +106,6 @@ public record HopModel(
         return String.join(" ", AddressRange.PRIVATE);
     }
 
-    /**
-     * The milliseconds for which a stream waits for its client's first connection, in copies of an earlier release's
-     * template.
-     */
-    public List<Integer> pauses() {
-        return List.of(50, 100, 200, 400, 800, 1600);
-    }
-
     /** A short hash of the CAs. It changes HAProxy's file, so that HAProxy is reloaded for new CAs. */
     public String authoritiesMark() {
         return FileContent.of(authorities).fingerprint().substring(0, 8);

@@ -11,9 +11,6 @@ import org.bolabaden.outrider.config.registry.values.AddressRange;
  * it, by the number of hops that a request has made, and a fourth where this node's own label depends on the client's
  * address.
  *
- * <p>The built-in template takes their rules from {@link #rules}. {@link #first}, {@link #second}, {@link #last} and
- * {@link #unlisted} are for users' copies of its earlier form, whose middlewares do not name the host of a hop.
- *
  * @param name the service's name, with {@code :http} appended for the plain routers of a service that has HTTPS too
  * @param priority the priority of the two routers that pass requests on: below every label, or above this node's own
  *     while its container is sick, drained or away
@@ -180,32 +177,9 @@ public record HopRouter(
         return "outrider_" + Integer.toHexString(router.hashCode());
     }
 
-    public String first() {
-        return "(" + rule() + ") && !" + HopCountRouterRules.ONCE + " && !" + HopCountRouterRules.TWICE;
-    }
-
-    public String second() {
-        return "(" + rule() + ") && " + HopCountRouterRules.ONCE
-                + (allowedByOwner().isEmpty() ? "" : " && " + by(list()));
-    }
-
-    public String last() {
-        String unlisted =
-                "(" + HopCountRouterRules.TWICE + " || (" + HopCountRouterRules.ONCE + " && !" + by(list()) + "))";
-        return "(" + rule() + ") && " + (allowedByOwner().isEmpty() ? HopCountRouterRules.TWICE : unlisted);
-    }
-
-    public String unlisted() {
-        return rules.refused();
-    }
-
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
     @Override
     public String toString() {
         return name + " to " + places;
-    }
-
-    private static String by(String ticket) {
-        return HopCountRouterRules.header(HopHeaders.LIST, ticket);
     }
 }

@@ -102,7 +102,7 @@ public record DiscoveredServicesMergeResult(
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
         HopConfig hopConfig = hopConfig(settings, hops, closed, input)
-                .withReturnPaths(new SpilloverRoutes(settings, hops, input.containers()).of(routes, discovered));
+                .withReturnPaths(new SpilloverRoutes(hops, input.containers()).of(routes, discovered));
         return new DiscoveredServicesMergeResult(
                 routes, unserved, all.refused(), with(registry, discovered, services, hopConfig));
     }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopConfig;
 import org.bolabaden.outrider.config.registry.routes.HopRouterSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HaproxyToLocalTraefikHop;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
@@ -25,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
  *
  * @param containers this node's containers, by the keys of their routes
  */
-record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, RouteContainer> containers) {
+record SpilloverRoutes(HopChoices hops, Map<String, RouteContainer> containers) {
 
     /** Returns the value of {@link HopConfig#returnPaths}. */
     Map<ServiceName, List<HopConfig.Target>> of(List<FleetWideRoute> routes, Map<ServiceName, Service> services) {
@@ -54,13 +53,7 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, Route
                 && !container.remembers()
                 && !route.copyPolicy().takesTurns()
                 && route.owners().values().stream().noneMatch(copy -> copy.sticky() || copy.auth() != own.auth())
-                && AccessControlMismatch.among(List.of(route)).findAny().isEmpty()
-                && settings.templates().stream().noneMatch(SpilloverRoutes::isUsersCopy);
-    }
-
-    /** A copy of an earlier template has only one half of the path, or none. */
-    private static boolean isUsersCopy(NodeSettings.Template template) {
-        return !template.kind().equals(template.input());
+                && AccessControlMismatch.among(List.of(route)).findAny().isEmpty();
     }
 
     private Optional<HopConfig.Target> returnHop(NodeRoute own, HopRouterSettings router) {

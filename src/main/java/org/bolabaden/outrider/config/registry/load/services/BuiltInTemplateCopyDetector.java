@@ -30,15 +30,9 @@ public final class BuiltInTemplateCopyDetector {
         }
         return text(Path.of(input))
                 .or(() -> text(output))
-                .filter(text -> !predatesProxyHop(text))
                 .flatMap(text -> HEADING.matcher(text).results().findFirst())
                 .map(heading -> heading.group(1))
                 .orElse(input);
-    }
-
-    /** Such a copy would hand requests to HAProxy without saying for which node they are. */
-    private static boolean predatesProxyHop(String text) {
-        return text.contains("in edgeRouters}") && !text.contains("{edge.to");
     }
 
     /** Returns the beginning of a file; empty if the file is blank or cannot be read. */

@@ -35,10 +35,4 @@ class BuiltInTemplateCopyDetectorTest {
         assertThat(kindOf("")).isEqualTo("builtin:haproxy-tcp");
         assertThat(kindOf("# unlike builtin:haproxy-tcp")).endsWith("mine");
     }
-
-    @Test
-    void aCopyThatCannotMakeTheProxyHopIsTheUsersOwn() throws Exception {
-        assertThat(kindOf(Renderer.source("builtin:traefik-http").replaceAll(".*X-Outrider-To.*", "")))
-                .endsWith("mine");
-    }
 }
