@@ -79,11 +79,7 @@ class FalsePeerIT {
 
     /** Listens in the place of n2. */
     private int listen() throws IOException {
-        return listen(0);
-    }
-
-    private int listen(int port) throws IOException {
-        stranger = new PlainHttpServer("127.0.0.1", port, request -> {
+        stranger = new PlainHttpServer(request -> {
             heard.add(request.getRequestHeaders().entrySet().toString());
             response.to(request);
             request.close();
@@ -118,7 +114,7 @@ class FalsePeerIT {
     void whoeverAnswersInThePlaceOfAPeerGetsNoTokenAndDrainsNothing() throws IOException {
         response = request -> send(request, 401, "{}");
         start(one, "n1", "n2", listen(), withToken());
-        awaitReason("the peer wants the raw token, as earlier Outrider releases do");
+        awaitReason("the peer requires the token in its peers.token_file");
 
         response = request -> send(request, 200, DRAINING);
         awaitReason("does not prove that it knows the token");
@@ -135,26 +131,6 @@ class FalsePeerIT {
         assertThat(peer().path("up").asBoolean()).isFalse();
         assertThat(isDrained()).isFalse();
         assertThat(heard).noneMatch(request -> request.contains(TOKEN));
-    }
-
-    @Test
-    void anEarlierReleaseIsSentTheTokenAndWhoeverTakesItsPlaceIsNot() throws IOException {
-        response = request ->
-                send(request, request.getRequestHeaders().containsKey("Authorization") ? 200 : 401, DRAINING);
-        int port = listen();
-        start(one, "n1", "n2", port, withToken());
-        // As its sidecar does all the time.
-        await().atMost(TIMEOUT).until(() -> ask("Bearer " + TOKEN) == 200 && isUp(one));
-        assertThat(peer().path("sent_token").asBoolean()).isTrue();
-        assertThat(heard).anyMatch(request -> request.contains(TOKEN));
-
-        assertThat(ask("Bearer " + TOKEN)).isEqualTo(200);
-        stranger.close();
-        heard.clear();
-        listen(port);
-
-        awaitReason("the peer wants the raw token");
-        assertThat(heard).isNotEmpty().noneMatch(request -> request.contains(TOKEN));
     }
 
     @Test

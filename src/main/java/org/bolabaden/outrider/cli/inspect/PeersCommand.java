@@ -41,9 +41,6 @@ public final class PeersCommand extends JsonOutputBaseCommand {
         List<String> notes = new ArrayList<>();
         peer.heardBy().ifPresent(relay -> notes.add("no direct link: its status is relayed through " + relay));
         peer.reason().ifPresent(notes::add);
-        if (peer.sentToken()) {
-            notes.add("runs an old Outrider, which needs the token of peers.token_file in every request: upgrade it");
-        }
         if (!peer.inStep().orElse(true)) {
             notes.add(
                     "runs another version of services.yaml: " + peer.registry().orElse("unknown"));

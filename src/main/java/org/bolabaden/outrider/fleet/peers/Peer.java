@@ -16,7 +16,6 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param heard when the last good response came; empty if none came since this process began
  * @param fault why the last request had no good response; empty if it had one, or none was sent
  * @param lastReport its last report, even one that an earlier process received; empty if there is none yet
- * @param sentToken true if it is sent the token of {@code peers.token_file} itself, as earlier releases require
  * @param relay the peer that passes its reports on while it does not answer this node's own requests
  * @param wrongResponse true if the last request had a wrong response, such as another node's. That is no broken link,
  *     so no relay hides it
@@ -30,7 +29,6 @@ public record Peer(
         Optional<Instant> heard,
         Optional<String> fault,
         Optional<NodeReport> lastReport,
-        boolean sentToken,
         Optional<NodeName> relay,
         boolean wrongResponse) {
     // A peer counts as down after three failures in a row, like a backend, so that one lost packet or a restart is not
@@ -60,7 +58,6 @@ public record Peer(
                 Optional.empty(),
                 Optional.empty(),
                 remembered,
-                false,
                 Optional.empty(),
                 false);
     }
@@ -71,29 +68,14 @@ public record Peer(
     }
 
     Peer at(URI other) {
-        return new Peer(
-                node, other, contact, since, failures, heard, fault, lastReport, sentToken, relay, wrongResponse);
+        return new Peer(node, other, contact, since, failures, heard, fault, lastReport, relay, wrongResponse);
     }
 
     /** Returns true if only the time of the last response differs. */
     boolean isAsBefore(Peer before) {
         return heard.isPresent() == before.heard.isPresent()
                 && before.equals(new Peer(
-                        node,
-                        url,
-                        contact,
-                        since,
-                        failures,
-                        before.heard,
-                        fault,
-                        lastReport,
-                        sentToken,
-                        relay,
-                        wrongResponse));
-    }
-
-    Peer sentToken(boolean itself) {
-        return new Peer(node, url, contact, since, failures, heard, fault, lastReport, itself, relay, wrongResponse);
+                        node, url, contact, since, failures, before.heard, fault, lastReport, relay, wrongResponse));
     }
 
     Peer answered(Optional<NodeReport> report, Instant now) {
@@ -106,7 +88,6 @@ public record Peer(
                 Optional.of(now),
                 fault,
                 latest(report, now),
-                sentToken,
                 Optional.empty(),
                 wrongResponse);
         return heard.become(Contact.UP, now, 0, Optional.empty());
@@ -127,7 +108,6 @@ public record Peer(
                 Optional.of(now),
                 fault,
                 latest(report, now),
-                sentToken,
                 Optional.of(by),
                 wrongResponse);
         return failures == 0 || wrongResponse ? this : heard.become(Contact.UP, now, failures, fault);
@@ -136,17 +116,7 @@ public record Peer(
     /** Returns this peer after its relay has stopped passing its reports on. */
     Peer unrelayed(Instant now) {
         Peer alone = new Peer(
-                node,
-                url,
-                contact,
-                since,
-                failures,
-                heard,
-                fault,
-                lastReport,
-                sentToken,
-                Optional.empty(),
-                wrongResponse);
+                node, url, contact, since, failures, heard, fault, lastReport, Optional.empty(), wrongResponse);
         return relay.isEmpty() ? this : alone.become(failures >= FALL ? Contact.DOWN : contact, now, failures, fault);
     }
 
@@ -171,17 +141,7 @@ public record Peer(
 
     private Peer become(Contact next, Instant now, int misses, Optional<String> why) {
         return new Peer(
-                node,
-                url,
-                next,
-                next == contact ? since : now,
-                misses,
-                heard,
-                why,
-                lastReport,
-                sentToken,
-                relay,
-                wrongResponse);
+                node, url, next, next == contact ? since : now, misses, heard, why, lastReport, relay, wrongResponse);
     }
 
     Peer failed(String why, Instant now) {
@@ -199,7 +159,6 @@ public record Peer(
                 heard,
                 fault,
                 lastReport,
-                sentToken,
                 wrongResponse ? Optional.empty() : relay,
                 wrongResponse);
         return judged.failed(why, now);

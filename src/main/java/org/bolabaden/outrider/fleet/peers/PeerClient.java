@@ -13,10 +13,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
-import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -79,20 +77,18 @@ final class PeerClient implements AutoCloseable {
      * lost its power never closes it, and all later requests would wait for that one connection.
      *
      * @param within the time limit for getting a connection, and once more for the response
-     * @param hungUp is called when the connection ends, which may be long after the response
      * @return a future that fails when there is no complete response, or the certificates cannot be used
      */
-    Future<Response> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
+    Future<Response> get(String url, Map<String, String> headers, Duration within) {
         RequestOptions request =
                 VertxHttpClient.request(HttpMethod.GET, URI.create(url)).setConnectTimeout(within.toMillis());
         headers.forEach(request::putHeader);
-        return current().compose(via -> resolver.request(via, request)).compose(open -> {
-            open.connection().closeHandler(closed -> hungUp.run());
-            return open.send()
-                    .compose(PeerClient::read)
-                    .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
-                    .onFailure(unanswered -> open.connection().close());
-        });
+        return current()
+                .compose(via -> resolver.request(via, request))
+                .compose(open -> open.send()
+                        .compose(PeerClient::read)
+                        .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
+                        .onFailure(unanswered -> open.connection().close()));
     }
 
     /** Says why a request failed, without the address that Netty appends to its messages. */
@@ -100,13 +96,6 @@ final class PeerClient implements AutoCloseable {
         return failure instanceof TimeoutException || failure instanceof ConnectTimeoutException
                 ? "no answer in time"
                 : VertxHttpClient.describe(failure).replaceFirst(": [^ /]*/[^ /]+:[0-9]+$", "");
-    }
-
-    /** Resolves the URL's host to its addresses. */
-    Future<List<InetAddress>> addresses(URI url) {
-        // The host is parsed as the request parses it, because java.net.URI accepts no host with an underscore.
-        String host = new RequestOptions().setAbsoluteURI(url.toString()).getHost();
-        return resolver.of(HostResolver.withoutBrackets(host));
     }
 
     private static Future<Response> read(HttpClientResponse response) {

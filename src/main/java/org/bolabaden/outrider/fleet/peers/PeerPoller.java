@@ -52,23 +52,12 @@ final class PeerPoller implements AutoCloseable {
     private final PeerToken token;
     private final BooleanSupplier waiting;
     private volatile PeerAuthHandshake handshake = PeerAuthHandshake.NEW;
-    // The plain token is sent to the peer's address only if that address has sent it to us after this time, since
-    // another program may have taken the address. It is when the last connection ended, or the peer last answered
-    // without being sent the token.
-    private volatile Optional<Long> callsCountSince = Optional.empty();
     // The ETag of the last response, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
     private volatile Optional<NodeRoutes> routes = Optional.empty();
     private volatile Optional<NodeReport> lastReport = Optional.empty();
     private volatile Outcome lastOutcome = Outcome.FAILED;
     private volatile boolean closed;
-
-    /**
-     * A response of the peer.
-     *
-     * @param byToken whether it was sent the token itself
-     */
-    private record Received(PeerClient.Response response, boolean byToken) {}
 
     /** When the next request is sent, and with which token if that has been read already. */
     private record Next(Duration pause, Optional<PeerToken.Loaded> token) {}
@@ -143,13 +132,13 @@ final class PeerPoller implements AutoCloseable {
         }
     }
 
-    private Future<Received> exchange(
+    private Future<PeerClient.Response> exchange(
             Optional<PeerToken.Loaded> justRead, Map<String, String> headers, Duration within) {
         return settings.tokenFile()
                 .map(file -> justRead.map(Future::succeededFuture)
                         .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
                         .compose(loaded -> new Exchange(loaded, headers, within).begin()))
-                .orElseGet(() -> send(headers, within).map(response -> new Received(response, false)));
+                .orElseGet(() -> send(headers, within));
     }
 
     private Duration pause(PollSchedule schedule, Outcome outcome, long began) {
@@ -190,34 +179,27 @@ final class PeerPoller implements AutoCloseable {
     }
 
     private Future<PeerClient.Response> send(Map<String, String> headers, Duration within) {
-        return client.get(pollUrl, headers, within, this::beginAnew);
-    }
-
-    private void beginAnew() {
-        callsCountSince = Optional.of(token.callers().now());
+        return client.get(pollUrl, headers, within);
     }
 
     /** Passes the peer's response, or its failure, to the listener. Runs on a worker thread. */
-    private Outcome handleResult(@Nullable Received received, @Nullable Throwable failure) {
+    private Outcome handleResult(PeerClient.@Nullable Response response, @Nullable Throwable failure) {
         if (closed) {
             return Outcome.FAILED;
         }
-        if (received == null) {
+        if (response == null) {
             return fail(
                     failure == null ? "no answer" : PeerClient.why(failure),
                     failure instanceof UnauthenticatedResponse);
         }
-        PeerClient.Response response = received.response();
         if (response.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(response.tag())) {
-            answered(Optional.empty(), received.byToken());
+            answered(Optional.empty());
             return Outcome.SAME;
         }
         if (isRemoval(response)) {
             tracker.membership().reportedRemoved(peer);
         }
-        return response.status() == OK
-                ? acceptReport(response, received.byToken())
-                : fail("HTTP " + response.status() + remedy(response));
+        return response.status() == OK ? acceptReport(response) : fail("HTTP " + response.status() + remedy(response));
     }
 
     /**
@@ -234,8 +216,12 @@ final class PeerPoller implements AutoCloseable {
                 && response.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
     }
 
+    private boolean isOverTls() {
+        return "https".equalsIgnoreCase(url.getScheme());
+    }
+
     private boolean isProvenByConnection(PeerClient.Response response) {
-        return "https".equalsIgnoreCase(url.getScheme())
+        return isOverTls()
                 || Optional.ofNullable(response.connection().remoteAddress())
                         .map(SocketAddress::hostAddress)
                         .flatMap(HostName::literal)
@@ -255,7 +241,7 @@ final class PeerPoller implements AutoCloseable {
         };
     }
 
-    private Outcome acceptReport(PeerClient.Response response, boolean byToken) {
+    private Outcome acceptReport(PeerClient.Response response) {
         try {
             NodeReport sent = NodeReportJson.read(response.body().getBytes());
             NodeReport received =
@@ -276,18 +262,18 @@ final class PeerPoller implements AutoCloseable {
                     .orElse(read);
             Outcome outcome = lastReport.filter(report::saysTheSameAs).isPresent() ? Outcome.SAME : Outcome.NEWS;
             lastReport = Optional.of(report);
-            answered(lastReport, byToken);
+            answered(lastReport);
             return outcome;
         } catch (IllegalArgumentException foreign) {
             return fail(String.valueOf(foreign.getMessage()));
         }
     }
 
-    private void answered(Optional<NodeReport> report, boolean byToken) {
+    private void answered(Optional<NodeReport> report) {
         if (target.isRelayed()) {
             tracker.relayed(target.about(), peer, report);
         } else {
-            tracker.answered(peer, report, byToken);
+            tracker.answered(peer, report);
         }
     }
 
@@ -321,11 +307,11 @@ final class PeerPoller implements AutoCloseable {
             this.call = new PeerAuthHandshake.Call(peer.value(), loaded.key(), token.random());
         }
 
-        Future<Received> begin() {
-            return isTrusted().compose(trusted -> attempt(handshake.first(call, trusted), false));
+        Future<PeerClient.Response> begin() {
+            return attempt(handshake.first(call), false);
         }
 
-        private Future<Received> attempt(Credentials credentials, boolean again) {
+        private Future<PeerClient.Response> attempt(Credentials credentials, boolean again) {
             Map<String, String> all = new HashMap<>(headers);
             if (again) {
                 all.remove(PeerReportCollector.WAIT);
@@ -334,54 +320,37 @@ final class PeerPoller implements AutoCloseable {
                 case Credentials.Plain nothing -> {}
                 case Credentials.Proof(PeerRequestNonces nonces) ->
                     all.put("Authorization", nonces.header(loaded.key()));
-                case Credentials.Token itself -> all.put("Authorization", "Bearer " + loaded.text());
             }
-            return send(all, within)
-                    .compose(response -> isTrusted()
-                            .compose(trusted -> response.body().length() == 0
-                                    ? Future.succeededFuture(step(credentials, response, again, trusted))
-                                    : vertx.executeBlocking(() -> step(credentials, response, again, trusted), false))
-                            .compose(step -> switch (step) {
-                                case Step.Again more -> attempt(more.credentials(), true);
-                                case Step.Taken taken -> taken(response, taken.byToken());
-                                case Step.Refused refused -> refused(response, refused.why());
-                            }));
+            return send(all, within).compose(response -> {
+                Future<Step> next = response.body().length() == 0
+                        ? Future.succeededFuture(step(credentials, response, again))
+                        : vertx.executeBlocking(() -> step(credentials, response, again), false);
+                return next.compose(step -> switch (step) {
+                    case Step.Again more -> attempt(more.credentials(), true);
+                    case Step.Taken _ -> Future.succeededFuture(response);
+                    case Step.Refused refused -> refused(response, refused.why());
+                });
+            });
         }
 
         /**
          * Advances the handshake. Unless the response is empty this runs on a worker thread, because a peer may send a
          * large body to verify.
          */
-        private Step step(Credentials credentials, PeerClient.Response response, boolean again, boolean trusted) {
-            Step step = handshake.after(credentials, reply(response), call, again, trusted);
+        private Step step(Credentials credentials, PeerClient.Response response, boolean again) {
+            Step step = handshake.after(credentials, reply(response), call, again, isOverTls());
             handshake = step.next();
             return step;
-        }
-
-        private Future<Received> taken(PeerClient.Response response, boolean byToken) {
-            if (!byToken) {
-                beginAnew();
-            }
-            return Future.succeededFuture(new Received(response, byToken));
         }
 
         /**
          * Closes the connection to a server that is not believed. The real peer may listen there soon, and must get the
          * next request.
          */
-        private Future<Received> refused(PeerClient.Response response, String why) {
+        private Future<PeerClient.Response> refused(PeerClient.Response response, String why) {
             return response.connection()
                     .close()
                     .transform(closed -> Future.failedFuture(new UnauthenticatedResponse(why)));
-        }
-
-        /** Returns true if the plain token may be sent to the peer's address now. */
-        private Future<Boolean> isTrusted() {
-            if ("https".equalsIgnoreCase(url.getScheme())) {
-                return Future.succeededFuture(true);
-            }
-            return client.addresses(url)
-                    .map(addresses -> token.callers().know(addresses, loaded.key(), callsCountSince));
         }
 
         private static Reply reply(PeerClient.Response response) {

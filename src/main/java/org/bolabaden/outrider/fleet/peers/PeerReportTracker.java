@@ -291,10 +291,9 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
      * Records a good response from a peer.
      *
      * @param report its report; empty if that is unchanged
-     * @param byToken true if the peer had to be sent the plain token
      */
-    void answered(NodeName peer, Optional<NodeReport> report, boolean byToken) {
-        change(now -> now.answered(peer, report, clock.instant()).sentToken(peer, byToken));
+    void answered(NodeName peer, Optional<NodeReport> report) {
+        change(now -> now.answered(peer, report, clock.instant()));
     }
 
     /** Records that a peer's address gave a wrong response. */

@@ -147,7 +147,7 @@ public final class PeerSecretsFetcher implements PeerCertificateSource, Replicat
         Promise<PeerClient.Response> response = Promise.promise();
         // The whole request runs on one event loop. From this thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
-                .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(response));
+                .runOnContext(_ -> client.get(url, headers, DEADLINE).onComplete(response));
         return VertxHttpClient.await(response.future(), DEADLINE);
     }
 

@@ -186,11 +186,6 @@ public final class Peers implements PeerDrainSupplier {
         return changed(node, peer -> peer.answered(report, now));
     }
 
-    /** Returns the peers with a note of whether that one is sent the plain token. */
-    public Peers sentToken(NodeName node, boolean itself) {
-        return changed(node, peer -> peer.sentToken(itself));
-    }
-
     /** Returns the peers after a request to one of them had no response. */
     public Peers failed(NodeName node, String why, Instant now) {
         return changed(node, peer -> peer.failed(why, false, now));

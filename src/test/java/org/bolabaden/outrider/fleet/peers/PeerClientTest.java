@@ -45,7 +45,7 @@ class PeerClientTest {
 
     private Future<PeerClient.Response> ask(Duration within) {
         Promise<PeerClient.Response> response = Promise.promise();
-        vertx.runOnContext(now -> client.get("http://127.0.0.1:" + peer.getLocalPort(), Map.of(), within, () -> {})
+        vertx.runOnContext(now -> client.get("http://127.0.0.1:" + peer.getLocalPort(), Map.of(), within)
                 .onComplete(response));
         return response.future();
     }

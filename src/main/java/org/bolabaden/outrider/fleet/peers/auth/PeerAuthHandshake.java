@@ -7,26 +7,21 @@ import java.util.Optional;
  * Decides how a request to one peer is authenticated, and whether its response is believed, if a token is configured.
  * Immutable and pure.
  *
- * <p>A peer of this release hands out a nonce, is asked with a proof, and proves itself. Its response is believed and
- * carries the next nonce. A peer of an earlier release hands out no nonce and wants the plain token. The token is sent,
- * and the response believed, only if {@code trusted} is true: over TLS with a verified certificate, or to an address
- * from which the token has just come. Any other server counts as a stranger and is sent no secret.
+ * <p>A peer hands out a nonce, is asked with a proof, and proves itself. Its response is believed and carries the next
+ * nonce. A response without a proof is believed only over TLS, where the certificate names the peer. The token itself is
+ * never sent.
  *
- * @param nonce the nonce that the peer handed out last; empty if it gave none or runs an earlier release
- * @param earlier true if the peer ran an earlier release when it last answered
+ * @param nonce the nonce that the peer handed out last; empty if it gave none
  */
-public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
+public record PeerAuthHandshake(Optional<String> nonce) {
     /** The state before the first request to a peer. */
-    public static final PeerAuthHandshake NEW = new PeerAuthHandshake(Optional.empty(), false);
+    public static final PeerAuthHandshake NEW = new PeerAuthHandshake(Optional.empty());
 
     private static final int OK = 200;
     private static final int NOT_MODIFIED = 304;
     private static final int NOT_AUTHORIZED = 401;
     static final String OTHER_TOKEN =
             "HTTP 401: the peer requires the token in its peers.token_file, which must be the same on all nodes";
-    static final String WITHHELD =
-            "HTTP 401: the peer wants the raw token, as earlier Outrider releases do, but has not"
-                    + " authenticated to this node, so the token is not sent: upgrade Outrider there, or reach it by https";
     static final String UNPROVEN =
             "its answer does not prove that it knows the token of peers.token_file, so it may come from"
                     + " another machine: set the same token on that peer";
@@ -38,9 +33,6 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
 
         /** The request carries a proof of the token. */
         record Proof(PeerRequestNonces nonces) implements Credentials {}
-
-        /** The request carries the plain token. */
-        record Token() implements Credentials {}
     }
 
     /**
@@ -66,12 +58,8 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
         /** The request is repeated once, with these credentials. */
         record Again(PeerAuthHandshake next, Credentials credentials) implements Step {}
 
-        /**
-         * The reply counts as the peer's response, whatever its status.
-         *
-         * @param byToken true if the peer was sent the plain token
-         */
-        record Taken(PeerAuthHandshake next, boolean byToken) implements Step {}
+        /** The reply counts as the peer's response, whatever its status. */
+        record Taken(PeerAuthHandshake next) implements Step {}
 
         /** The reply is rejected: it may come from a stranger, or the peer does not accept this node's token. */
         record Refused(PeerAuthHandshake next, String why) implements Step {}
@@ -88,10 +76,7 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
     }
 
     /** Returns the credentials for the first try of a request. */
-    public Credentials first(Call call, boolean trusted) {
-        if (earlier && trusted) {
-            return new Credentials.Token();
-        }
+    public Credentials first(Call call) {
         return nonce.<Credentials>map(call::with).orElseGet(Credentials.Plain::new);
     }
 
@@ -99,16 +84,16 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
      * Decides what follows from a peer's reply.
      *
      * @param again true if the request was already repeated, which happens only once
-     * @param trusted true if the plain token may be sent to the peer now
+     * @param overTls true if the reply came over TLS
      */
-    public Step after(Credentials sent, Reply reply, Call call, boolean again, boolean trusted) {
+    public Step after(Credentials sent, Reply reply, Call call, boolean again, boolean overTls) {
         if (sent instanceof Credentials.Proof(PeerRequestNonces nonces) && isProven(reply, nonces, call.key())) {
             Optional<String> following = reply.proof().map(AuthenticationInfoHeader::nonce);
-            return new Step.Taken(new PeerAuthHandshake(following, false), false);
+            return new Step.Taken(new PeerAuthHandshake(following));
         }
         Optional<String> fresh = reply.nonce().or(() -> reply.proof().map(AuthenticationInfoHeader::nonce));
         if (fresh.isPresent()) {
-            PeerAuthHandshake next = new PeerAuthHandshake(fresh, false);
+            PeerAuthHandshake next = new PeerAuthHandshake(fresh);
             // If the peer hands out the nonce that was just used, it refused the proof and not the nonce, so a second
             // try is useless.
             boolean known = sent instanceof Credentials.Proof(PeerRequestNonces used)
@@ -118,17 +103,10 @@ public record PeerAuthHandshake(Optional<String> nonce, boolean earlier) {
                     : new Step.Again(next, call.with(fresh.get()));
         }
         if (reply.status() == NOT_AUTHORIZED) {
-            PeerAuthHandshake next = new PeerAuthHandshake(Optional.empty(), true);
-            return sent instanceof Credentials.Token
-                    ? new Step.Refused(next, OTHER_TOKEN)
-                    : trusted && !again
-                            ? new Step.Again(next, new Credentials.Token())
-                            : new Step.Refused(next, WITHHELD);
+            return new Step.Refused(NEW, OTHER_TOKEN);
         }
         boolean good = reply.status() == OK || reply.status() == NOT_MODIFIED;
-        return good && !trusted
-                ? new Step.Refused(this, UNPROVEN)
-                : new Step.Taken(this, sent instanceof Credentials.Token);
+        return good && !overTls ? new Step.Refused(this, UNPROVEN) : new Step.Taken(this);
     }
 
     private static boolean isProven(Reply reply, PeerRequestNonces nonces, PeerHmacKey key) {

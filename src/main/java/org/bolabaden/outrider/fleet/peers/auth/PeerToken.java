@@ -21,7 +21,6 @@ public final class PeerToken {
     private static final int RANDOM_BYTES = 18;
 
     private final SecureRandom random = new SecureRandom();
-    private final LegacyTokenPeers callers = new LegacyTokenPeers(System::nanoTime);
     private @Nullable Loaded last;
     private Optional<FileAttributesFingerprint> lastVersion = Optional.empty();
 
@@ -89,11 +88,6 @@ public final class PeerToken {
                     "the token in peers.token_file is shorter than " + SecretWarnings.MIN_TOKEN + " characters");
         }
         return known.key();
-    }
-
-    /** Returns the record of the addresses from which the plain token was received. */
-    public LegacyTokenPeers callers() {
-        return callers;
     }
 
     /** Returns an unguessable random text. */

@@ -1,9 +1,7 @@
 /**
  * Lets two sidecars prove to each other that they know the token of {@code peers.token_file}, without sending it. The
  * asking node gets a nonce from the other and proves its knowledge with it; the response carries a proof too.
- * {@link org.bolabaden.outrider.fleet.peers.auth.LegacyTokenPeers} says to which addresses the plain token may still go, since
- * earlier releases know no other way. Only {@link org.bolabaden.outrider.fleet.peers.auth.PeerToken}, which reads the file,
- * does I/O.
+ * Only {@link org.bolabaden.outrider.fleet.peers.auth.PeerToken}, which reads the file, does I/O.
  *
  * <p>Both sides show an HMAC-SHA256 with a key that PBKDF2 makes of the token:
  *

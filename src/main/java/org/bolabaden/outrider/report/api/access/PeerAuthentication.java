@@ -5,7 +5,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ForbiddenException;
 import jakarta.ws.rs.NotAuthorizedException;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -22,8 +21,7 @@ import org.bolabaden.outrider.report.stages.Stages;
 
 /**
  * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
- * return. Sidecars of earlier releases present the token itself. Their addresses are remembered, because they also
- * expect the token when this node polls them.
+ * return. An operator who reads the report by hand presents the token itself.
  */
 @ApplicationScoped
 public class PeerAuthentication {
@@ -136,7 +134,7 @@ public class PeerAuthentication {
     private Client admit(Path file, HttpServerRequest request) {
         PeerToken.Loaded known = read(file);
         Optional<PeerRequestNonces.Signed> signed = PeerRequestNonces.read(request.getHeader("Authorization"));
-        return signed.isPresent() ? byProof(signed.get(), known.key(), request) : byToken(file, known.key(), request);
+        return signed.isPresent() ? byProof(signed.get(), known.key(), request) : byToken(file, request);
     }
 
     private PeerToken.Loaded read(Path file) {
@@ -163,19 +161,11 @@ public class PeerAuthentication {
         return new Client(Optional.of(nonces.current()), Optional.of(new Proven(requestNonces, key)));
     }
 
-    private Client byToken(Path file, PeerHmacKey key, HttpServerRequest request) {
+    private Client byToken(Path file, HttpServerRequest request) {
         try {
             tokens.require(file, request, UNREADABLE, REMEDY);
         } catch (NotAuthorizedException without) {
             throw unknown();
-        }
-        // Only sidecars are remembered as needing the plain token, not an operator who tries it by hand.
-        if ("outrider".equals(request.getHeader("User-Agent"))) {
-            token.callers()
-                    .called(
-                            InetAddress.ofLiteral(CallerResolver.address(request)),
-                            key,
-                            stages.settings().peers().interval());
         }
         return new Client(Optional.of(nonces.current()), Optional.empty());
     }

@@ -29,8 +29,6 @@ public final class PeerJson {
      * @param isolated why it seems to be cut off from all others
      * @param sees whether it reaches each of its own peers
      * @param notUp the backends that it does not judge up, the first hundred
-     * @param sentToken whether it is sent the token of {@code peers.token_file} itself, which releases without proofs
-     *     require
      * @param heardBy the peer that passes its reports on, where it does not answer this node
      */
     public record Peer(
@@ -48,7 +46,6 @@ public final class PeerJson {
             int drains,
             Map<String, Boolean> sees,
             List<String> notUp,
-            boolean sentToken,
             Optional<String> heardBy) {}
 
     private static final int MAX_NOT_UP = 100;
@@ -79,7 +76,6 @@ public final class PeerJson {
                 report.map(reported -> reported.drains().drains().all().size()).orElse(0),
                 sees,
                 report.map(PeerJson::notUp).orElse(List.of()),
-                peer.sentToken(),
                 peer.heardOnlyBy().map(NodeName::value));
     }
 

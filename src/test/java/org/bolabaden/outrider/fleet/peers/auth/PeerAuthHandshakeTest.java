@@ -15,12 +15,11 @@ class PeerAuthHandshakeTest {
     private static final PeerHmacKey KEY = PeerHmacKey.of("s3cret");
     private static final byte[] BODY = "{}".getBytes(StandardCharsets.UTF_8);
     private static final String TAG = "\"tag\"";
-    private static final boolean TRUSTED = true;
 
     private final PeerAuthHandshake.Call call = new PeerAuthHandshake.Call("node2", KEY, "random");
 
-    private Step after(PeerAuthHandshake known, Credentials asked, Reply reply, boolean again, boolean trusted) {
-        return known.after(asked, reply, call, again, trusted);
+    private Step after(PeerAuthHandshake known, Credentials asked, Reply reply, boolean again, boolean overTls) {
+        return known.after(asked, reply, call, again, overTls);
     }
 
     private static Reply refusal(String... nonce) {
@@ -52,8 +51,8 @@ class PeerAuthHandshakeTest {
     }
 
     @Test
-    void aPeerOfTodayIsAskedForANonceOnceAndThenInOneRoundTrip() {
-        assertThat(PeerAuthHandshake.NEW.first(call, false)).isEqualTo(new Credentials.Plain());
+    void aPeerIsAskedForANonceOnceAndThenInOneRoundTrip() {
+        assertThat(PeerAuthHandshake.NEW.first(call)).isEqualTo(new Credentials.Plain());
         Step nonce = after(PeerAuthHandshake.NEW, new Credentials.Plain(), refusal("n1"), false, false);
         assertThat(nonce)
                 .isInstanceOfSatisfying(
@@ -61,10 +60,8 @@ class PeerAuthHandshakeTest {
                         again -> assertThat(again.credentials()).isEqualTo(new Credentials.Proof(request("n1"))));
         Step good = after(nonce.next(), new Credentials.Proof(request("n1")), proven(request("n1"), KEY), true, false);
 
-        assertThat(good)
-                .isInstanceOfSatisfying(
-                        Step.Taken.class, taken -> assertThat(taken.byToken()).isFalse());
-        assertThat(good.next().first(call, false)).isEqualTo(new Credentials.Proof(request("next")));
+        assertThat(good).isInstanceOf(Step.Taken.class);
+        assertThat(good.next().first(call)).isEqualTo(new Credentials.Proof(request("next")));
     }
 
     @Test
@@ -88,39 +85,15 @@ class PeerAuthHandshakeTest {
     }
 
     @Test
-    void whoWantsTheTokenItselfGetsItOnlyWhereItIsTrusted() {
-        Step refused = after(PeerAuthHandshake.NEW, new Credentials.Plain(), refusal(), false, false);
-        assertThat(refused)
-                .isInstanceOfSatisfying(
-                        Step.Refused.class, why -> assertThat(why.why()).isEqualTo(PeerAuthHandshake.WITHHELD));
-        assertThat(refused.next().first(call, false)).isEqualTo(new Credentials.Plain());
-
-        Step again = after(PeerAuthHandshake.NEW, new Credentials.Plain(), refusal(), false, TRUSTED);
-        assertThat(again)
-                .isInstanceOfSatisfying(
-                        Step.Again.class, next -> assertThat(next.credentials()).isEqualTo(new Credentials.Token()));
-        assertThat(again.next().first(call, TRUSTED)).isEqualTo(new Credentials.Token());
-        assertThat(after(again.next(), new Credentials.Token(), response(Optional.empty()), false, TRUSTED))
-                .isInstanceOfSatisfying(
-                        Step.Taken.class, taken -> assertThat(taken.byToken()).isTrue());
-        assertThat(after(again.next(), new Credentials.Token(), response(Optional.empty()), false, false))
-                .as("who stopped asking meanwhile")
-                .isInstanceOf(Step.Refused.class);
+    void whoWantsTheTokenItselfIsRefusedOverTlsToo() {
+        assertThat(after(settled(), new Credentials.Proof(request("next")), refusal(), false, true))
+                .isEqualTo(new Step.Refused(PeerAuthHandshake.NEW, PeerAuthHandshake.OTHER_TOKEN));
     }
 
     @Test
-    void anUpgradedPeerIsAskedByProofFromItsFirstResponseOn() {
-        PeerAuthHandshake earlier = new PeerAuthHandshake(Optional.empty(), true);
-
-        assertThat(after(
-                        earlier,
-                        new Credentials.Token(),
-                        response(Optional.of(new AuthenticationInfoHeader("n1", Optional.empty()))),
-                        false,
-                        TRUSTED))
-                .isInstanceOfSatisfying(
-                        Step.Again.class,
-                        again -> assertThat(again.credentials()).isEqualTo(new Credentials.Proof(request("n1"))));
+    void overTlsAPeerWithoutATokenIsBelieved() {
+        assertThat(after(PeerAuthHandshake.NEW, new Credentials.Plain(), response(Optional.empty()), false, true))
+                .isInstanceOf(Step.Taken.class);
     }
 
     @Test
