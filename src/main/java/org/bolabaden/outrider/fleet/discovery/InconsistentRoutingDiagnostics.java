@@ -100,10 +100,7 @@ record InconsistentRoutingDiagnostics(NodeName self, ConfigWithDiscoveredService
                     + ", so this node cannot insert a router that forwards to the active copy instead of its own;"
                     + " set the two routers' priorities further apart");
         }
-        return discovered.input().routesByNode().entrySet().stream()
-                .filter(node -> node.getValue().capabilities().isEmpty())
-                .map(node -> node.getKey() + " runs an earlier release, which balances requests across the copies")
-                .findFirst();
+        return Optional.empty();
     }
 
     private Stream<HopRouterSettings> variants(FleetWideRoute route) {

@@ -40,7 +40,7 @@ record UnsharedWildcardHostWarnings(Map<NodeName, NodeRoutes> routesByNode, Disc
                 "",
                 "other nodes serve a host pattern only if services.yaml names" + " it: "
                         + WildcardHostReport.entry(pattern),
-                "Add that line once all nodes run 0.5.0 or later; to see which routers it would share, run"
+                "Add that line; to see which routers it would share, run"
                         + " 'outrider discovered' on a node that serves the pattern. If a"
                         + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",
                 now,

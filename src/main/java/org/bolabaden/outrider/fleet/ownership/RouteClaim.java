@@ -164,8 +164,8 @@ public record RouteClaim(
         }
 
         private boolean lacksMiddlewareOf(AccessControl other) {
-            if (!isNamed() || !other.isNamed()) {
-                return middleware == AuthMiddlewarePresence.NONE && middleware.contradicts(other.middleware);
+            if (middleware == AuthMiddlewarePresence.NONE && other.middleware == AuthMiddlewarePresence.LOGIN) {
+                return true;
             }
             List<AccessMiddleware> lacking = new ArrayList<>(other.named);
             lacking.remove(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP);
@@ -180,11 +180,6 @@ public record RouteClaim(
 
         private boolean holdsAtPlainHttp() {
             return !isBypassed() && (limitsAddresses() || middleware != AuthMiddlewarePresence.NONE);
-        }
-
-        /** Returns false if the container has access middlewares that its node's release does not name. */
-        public boolean isNamed() {
-            return middleware == AuthMiddlewarePresence.NONE || !named.isEmpty();
         }
     }
 

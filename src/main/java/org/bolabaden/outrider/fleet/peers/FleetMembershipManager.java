@@ -194,11 +194,7 @@ public final class FleetMembershipManager {
             }
             return PeerAdmission.REMOVED;
         }
-        // A node of an earlier release sends no name, and may call through NAT.
-        PeerAdmission admission =
-                sender.node().isEmpty() || members.listedAs(sender).isPresent()
-                        ? PeerAdmission.LISTED
-                        : PeerAdmission.UNLISTED;
+        PeerAdmission admission = members.listedAs(sender).isPresent() ? PeerAdmission.LISTED : PeerAdmission.UNLISTED;
         sender.node().ifPresent(name -> calls.note(members.nameOf(name), sender, admission, clock.instant()));
         return admission;
     }

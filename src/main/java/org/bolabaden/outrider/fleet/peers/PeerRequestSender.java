@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What a request tells of the sidecar that sends it. With that a node hears of a peer that it does not poll, or polls
  * at a wrong address.
  *
- * @param node the caller's name; releases up to 0946195 do not send it
+ * @param node the caller's name; empty if it is no sidecar
  * @param source the address that the request comes from
  * @param port the port of the caller's HTTP interface
  * @param version the registry that the caller offers

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record HopProbeResult(Endpoint address, boolean atEntryPoint, boolean asNode, boolean carries) {
 
     /**
-     * Returns the test result that is assumed for a node whose older release has no routers for connection tests.
-     * Requests then go to it without the PROXY protocol, as in that release.
+     * Returns the test result that is assumed for a node whose template writes no routers for connection tests.
+     * Requests then go to it without the PROXY protocol.
      */
     static HopProbeResult assumed(Endpoint address) {
         return new HopProbeResult(address, true, true, false);

@@ -101,8 +101,7 @@ public record HopUnavailableReasons(HopChoices choices) {
                 .capabilities()
                 .filter(TraefikCapabilities::provable)
                 .isEmpty()) {
-            return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http under 'templates' in"
-                    + " its watcher.yaml";
+            return entryPoint.node() + " lacks builtin:traefik-http under 'templates' in its watcher.yaml";
         }
         if (choices.masquerades(entryPoint)) {
             return masquerading(entryPoint);

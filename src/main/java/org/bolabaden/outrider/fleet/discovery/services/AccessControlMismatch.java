@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
-import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
@@ -23,7 +22,6 @@ public record AccessControlMismatch(FleetWideRoute route) {
                 .filter(route -> route.owners().size() > 1 && route.route().login() && !route.isGone())
                 .filter(route -> route.owners().values().stream()
                                 .map(NodeRoute::access)
-                                .filter(RouteClaim.AccessControl::isNamed)
                                 .map(access -> access.named().stream()
                                         .filter(AccessMiddleware::asksForPassword)
                                         .toList())

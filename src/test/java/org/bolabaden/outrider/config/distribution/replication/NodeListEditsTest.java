@@ -178,14 +178,14 @@ class NodeListEditsTest {
     }
 
     @Test
-    void aRemovedNodeOfAnEarlierReleaseIsKnownByItsAddressAndAnUnlistedNodeGetsNoRegistry() throws Exception {
+    void aCallerWithoutANameIsKnownByItsAddressAndAnUnlistedNodeGetsNoRegistry() throws Exception {
         fleetOf(3);
         erase(1, 3);
 
         assertThat(fleet.node(2).membership().admit(PeerRequestSender.read(null, "10.8.0.3")))
                 .isEqualTo(PeerAdmission.REMOVED);
         assertThat(fleet.node(2).membership().admit(PeerRequestSender.read(null, "192.0.2.1")))
-                .isEqualTo(PeerAdmission.LISTED);
+                .isEqualTo(PeerAdmission.UNLISTED);
         assertThat(fleet.node(2).membership().admit(PeerRequestSender.read("node9 9180 - serving", "10.8.0.9")))
                 .isEqualTo(PeerAdmission.UNLISTED);
     }

@@ -104,10 +104,10 @@ class HopChoicesReasonsTest {
     }
 
     @Test
-    void anOwnerThatReportsNoSettingsIsCalledAnEarlierRelease() {
+    void anOwnerWithoutRoutersForTestsIsToldOfTheTemplate() {
         fleet.routesByNode.put(node(2), at("10.8.0.2", SHOP));
 
-        goesByHeadersWithoutAlert("node2 runs an earlier release");
+        goesByHeadersWithoutAlert("node2 lacks builtin:traefik-http");
     }
 
     @Test

@@ -197,11 +197,12 @@ class AccessControlOfCopiesTest {
     }
 
     @Test
-    void aCopyOnAReleaseThatNamesNoAccessControlsStaysACopyDuringTheUpgrade() {
-        ObjectNode released = sent(behind("bouncer, basic"));
+    void aStoredLoginWithoutItsNameStillClosesAnOpenCopy() {
+        ObjectNode released = sent(behind("basic"));
         released.withObjectProperty("notes").remove("guards");
 
-        assertThat(shared(sent(behind("bouncer, basic")), released).getFirst().owners())
-                .hasSize(2);
+        assertThat(shared(sent(behind("")), released).getFirst().owners().values())
+                .singleElement()
+                .matches(NodeRoute::login);
     }
 }
