@@ -14,7 +14,7 @@ import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
  * Gives all clients of a {@code one-at-a-time} or {@code single} service to the copy that has the fleet's turn. If this
  * node's checks find that copy down, no other gets them. Pure.
  *
- * <p>Without such a turn, as beside a node of an earlier release, the first backend that can serve gets them. One that
+ * <p>Without such a turn, as before the nodes have agreed on a holder, the first backend that can serve gets them. One that
  * is not checked yet, or is held for flapping, can: these states differ from node to node, and would send clients to
  * two copies.
  */

@@ -11,8 +11,7 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  * term is right. Immutable.
  *
  * @param term counts the ranks that the claim has had; 0 until its own node has heard the peers and confirmed it
- * @param since the earlier one goes first. It has the form of a time, since nodes of earlier releases read it as the
- *     claim's age
+ * @param since the earlier one goes first. It has the form of a time, since the later steps read it as the claim's age
  * @param ended true if the claim has left the line, and joins it anew when it returns
  */
 public record ClaimRank(Of claim, long term, Instant since, boolean ended) {

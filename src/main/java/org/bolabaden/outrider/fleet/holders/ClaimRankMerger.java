@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  * @param claims the claims of all nodes, the stopped ones included
  * @param ownBefore this node's claims at the last decision
  * @param ownStopped the ids of this node's stopped claims that are not in its report
- * @param complete the nodes that have their state and have told all their claims
+ * @param complete true if this node has its state and has read all its claims
  * @param longDead the nodes that may return as new machines
  */
 public record ClaimRankMerger(
@@ -32,18 +32,17 @@ public record ClaimRankMerger(
         List<RouteClaim> claims,
         List<RouteClaim> ownBefore,
         Set<String> ownStopped,
-        Set<NodeName> complete,
+        boolean complete,
         Set<NodeName> longDead) {
 
     /**
      * Returns the ranks to store and to tell.
      *
-     * @param recalled what nodes of an earlier release remember of this one
      * @param longDeadBefore a death ends ranks only once, or a node that is dead for one peer alone would renew them
      *     without end
      */
-    public List<ClaimRank> after(List<ClaimRank> stored, Stream<ClaimRank> recalled, Set<NodeName> longDeadBefore) {
-        Map<ClaimRank.Of, ClaimRank> all = merged(stored, recalled);
+    public List<ClaimRank> after(List<ClaimRank> stored, Set<NodeName> longDeadBefore) {
+        Map<ClaimRank.Of, ClaimRank> all = merged(stored);
         Map<ClaimRank.Of, RouteClaim> present = claims.stream()
                 .collect(Collectors.toMap(
                         ClaimRank.Of::new,
@@ -103,12 +102,12 @@ public record ClaimRankMerger(
         return claim.source() == RouteClaim.Source.OUTRIDER ? claim.id() : claim.application() + claim.access();
     }
 
-    private Map<ClaimRank.Of, ClaimRank> merged(List<ClaimRank> stored, Stream<ClaimRank> recalled) {
+    private Map<ClaimRank.Of, ClaimRank> merged(List<ClaimRank> stored) {
         Stream<ClaimRank> reported = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.ranks().stream());
         Map<ClaimRank.Of, ClaimRank> all = new TreeMap<>(ClaimRank.Of.ORDER);
-        Stream.concat(stored.stream(), Stream.concat(reported, recalled))
+        Stream.concat(stored.stream(), reported)
                 .filter(rank -> fleet.isInFleet(rank.claim().node()))
                 .forEach(rank -> all.merge(rank.claim(), rank, ClaimRank::merge));
         // This node was taken for dead, and is the same machine.
@@ -120,12 +119,9 @@ public record ClaimRankMerger(
     }
 
     private boolean hasLeft(ClaimRank.Of absent) {
-        if (!isOwn(absent)) {
-            return isTrusted(absent.node());
-        }
-        return !ownStopped.contains(absent.id())
-                && (isTrusted(absent.node())
-                        || ownBefore.stream().anyMatch(old -> old.id().equals(absent.id())));
+        return isOwn(absent)
+                && !ownStopped.contains(absent.id())
+                && (complete || ownBefore.stream().anyMatch(old -> old.id().equals(absent.id())));
     }
 
     private ClaimRank rank(RouteClaim claim, List<RouteClaim> line, Map<ClaimRank.Of, ClaimRank> known) {
@@ -139,7 +135,7 @@ public record ClaimRankMerger(
                     || (fleet.hasAskedAll() && fleet.peers().stream().anyMatch(fleet::hears));
             return confirms ? last.at(since) : new ClaimRank(id, 0, since, false);
         }
-        return isTrusted(claim.node()) ? last.at(claim.since()) : last;
+        return last;
     }
 
     /**
@@ -164,10 +160,6 @@ public record ClaimRankMerger(
         return Optional.ofNullable(known.get(new ClaimRank.Of(claim)))
                 .filter(rank -> !rank.ended())
                 .map(ClaimRank::since);
-    }
-
-    private boolean isTrusted(NodeName node) {
-        return complete.contains(node) && fleet.speaksFor(node);
     }
 
     private boolean isOwn(ClaimRank.Of claim) {

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.holders;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,19 +88,6 @@ public record FleetView(
     /** A drain that was typed elsewhere may have ended where this node does not hear of it. */
     boolean isDrainedHere(NodeName node) {
         return drained.getOrDefault(node, Set.of()).contains(self);
-    }
-
-    boolean runsEarlierRelease(NodeName node) {
-        return reports.reports().containsKey(node) && report(node).isEmpty();
-    }
-
-    public List<NodeName> ofEarlierRelease() {
-        return peers.stream().filter(this::runsEarlierRelease).sorted().toList();
-    }
-
-    /** A node records what happens to its own containers. For a node of an earlier release, those that hear it do. */
-    boolean speaksFor(NodeName node) {
-        return node.equals(self) || (runsEarlierRelease(node) && hears(node));
     }
 
     Optional<HolderReport> report(NodeName node) {

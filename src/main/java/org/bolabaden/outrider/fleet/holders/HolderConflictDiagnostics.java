@@ -115,10 +115,6 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
     }
 
     private Cause secondCopy(HolderCandidate candidate) {
-        String earlier = step.fleet().ofEarlierRelease().stream()
-                .findFirst()
-                .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
-                .orElse("");
         String which = candidate.node().equals(holder.node())
                 ? "Run 'docker compose down' for " + candidate.id() + " if it lacks the data. If you remove "
                         + holder.id() + " instead,"
@@ -128,7 +124,7 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
-                text().whyRefused(candidate) + earlier,
+                text().whyRefused(candidate),
                 which + " also run " + text().forget() + ".",
                 since);
     }

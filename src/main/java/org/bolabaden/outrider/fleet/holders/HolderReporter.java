@@ -33,7 +33,6 @@ public record HolderReporter(HolderStep step) {
         if (!turns.applyTo(holder)
                 || !fleet.hasAskedAll()
                 || (fleet.hearsMajority() && !turns.mayBeOutvoted(holder))
-                || !fleet.ofEarlierRelease().isEmpty()
                 || turns.order(holder).noneMatch(fleet::hears)) {
             return Optional.empty();
         }

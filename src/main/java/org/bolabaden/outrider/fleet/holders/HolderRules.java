@@ -65,7 +65,8 @@ record HolderRules(
         ApplicationCopyId id = new ApplicationCopyId(
                 nodeOfApplication(first, known), first.id().application());
         boolean asked = fleet.hasAskedAll() && !stored.waits();
-        boolean writes = asked && stored.hasHeardAPeer() && fleet.speaksFor(first.node()) && candidates.knowsOwn(place);
+        boolean writes =
+                asked && stored.hasHeardAPeer() && first.node().equals(fleet.self()) && candidates.knowsOwn(place);
         HolderRecord holder =
                 HolderRecord.first(place, writes ? 1 : 0, id, first.copyPolicy(), HolderRecord.State.HOLDS);
         boolean early = inherited || (fleet.hasAskedAll() && stored.knowledge() != StoredHolders.Knowledge.LOST);
@@ -101,34 +102,27 @@ record HolderRules(
         List<NodeName> listed = candidates.listedFor(holder.place());
         boolean givenUp =
                 holder.state() == HolderRecord.State.FORGOTTEN || !(listed.isEmpty() || listed.contains(holder.node()));
-        HolderRecord updated = !givenUp && fleet.speaksFor(holder.node()) ? withOwnChanges(holder) : holder;
+        HolderRecord updated = !givenUp && holder.node().equals(fleet.self()) ? withOwnChanges(holder) : holder;
         return (givenUp ? heir(updated) : singleOfAPool(updated).or(() -> newcomer(updated)))
-                .filter(next -> fleet.speaksFor(next.node()) && !stored.waits())
+                .filter(next -> next.node().equals(fleet.self()) && !stored.waits())
                 .map(next -> updated.succeededBy(next, inTurnAfter(updated, next)))
                 .orElse(updated);
     }
 
     /** Traefik drops a router seconds after Docker has removed its container, so Docker's word counts. */
     private HolderRecord withOwnChanges(HolderRecord holder) {
-        boolean own = holder.node().equals(fleet.self());
         Optional<HolderCandidate> running = candidates
                 .at(holder.place())
                 .filter(candidate -> holder.is(candidate) && candidate.runs())
-                .filter(candidate -> !own
-                        || holder.names().container().isEmpty()
-                        || !removedHere.test(holder.place(), candidate.id()))
+                .filter(candidate ->
+                        holder.names().container().isEmpty() || !removedHere.test(holder.place(), candidate.id()))
                 .min(Comparator.comparing(candidate ->
                         !candidate.container().equals(Optional.of(holder.names().container()))));
         if (running.isPresent()) {
-            // Several nodes speak for one of an earlier release, and must not correct each other without end.
-            String name = own || holder.service().isEmpty()
-                    ? names.getOrDefault(holder.place(), holder.service())
-                    : holder.service();
+            String name = names.getOrDefault(holder.place(), holder.service());
             return holder.confirmed(running.get(), name, rivals(holder, false));
         }
-        boolean removed = own
-                ? removedHere.test(holder.place(), holder.id())
-                : candidates.at(holder.place()).noneMatch(candidate -> holder.is(candidate) && candidate.exists());
+        boolean removed = removedHere.test(holder.place(), holder.id());
         return holder.hasEnded() ? holder : holder.refusing(rivals(holder, removed), removed);
     }
 
@@ -144,10 +138,8 @@ record HolderRules(
                         && !(holder.lacksData(candidate) && holder.id().covers(candidate.id())))
                 .filter(candidate -> !removed || !candidate.node().equals(holder.node()))
                 .map(HolderCandidate::id);
-        Stream<ApplicationCopyId> earlier = holder.refused().stream()
-                .filter(id -> !holder.node().equals(fleet.self())
-                        || !fleet.hears(id.node())
-                        || !candidates.hasLeft(holder, id));
+        Stream<ApplicationCopyId> earlier =
+                holder.refused().stream().filter(id -> !fleet.hears(id.node()) || !candidates.hasLeft(holder, id));
         return Stream.concat(present, earlier).collect(Collectors.toSet());
     }
 

@@ -167,7 +167,6 @@ public record HolderStep(
                 && (!holder.hasCopy(candidate) || holder.state() == HolderRecord.State.UNDECIDED);
     }
 
-    /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
     private Optional<ServiceTurn> turn(HolderRecord holder, CopyPolicy copyPolicy) {
         if (mayBeReplaced(holder)) {
             return Optional.of(ServiceTurn.none(HolderText.WAITS));
@@ -185,7 +184,7 @@ public record HolderStep(
                                     !fleet.peers().isEmpty())
                             : ServiceTurn.none(text.description()));
         }
-        if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
+        if (!turns().applyTo(holder)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /**
  * What the peers have said about holders since this process began.
  *
- * @param reports empty for a peer of a release that keeps no holders
+ * @param reports empty for a peer whose report is not proven to be its own
  * @param answering the peers that answer now, directly or by way of another node
  * @param pending the peers whose first request has not ended yet
  * @param overdue true once this process has asked for {@link StoredHolders#MAX_WAIT}

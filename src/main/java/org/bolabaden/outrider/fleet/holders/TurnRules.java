@@ -36,9 +36,8 @@ record TurnRules(
                     ? holder
                     : best(holder, order(holder)).map(holder::passingTurnTo).orElse(holder);
         }
-        Stream<NodeName> among = fleet.runsEarlierRelease(present)
-                ? order(holder)
-                : order(holder).filter(node -> fleet.hears(node) && !fleet.isDrained(node) && isAbandoned(holder));
+        Stream<NodeName> among =
+                order(holder).filter(node -> fleet.hears(node) && !fleet.isDrained(node) && isAbandoned(holder));
         return best(holder, among)
                 .filter(fleet.self()::equals)
                 .map(holder::passingTurnTo)
@@ -101,7 +100,7 @@ record TurnRules(
         if (isDownForMost(holder, node)) {
             return TurnEligibility.DOWN;
         }
-        if (node.equals(fleet.self()) || fleet.runsEarlierRelease(node)) {
+        if (node.equals(fleet.self())) {
             return seen(holder, node)
                     .orElse(
                             !node.equals(present)
@@ -143,9 +142,7 @@ record TurnRules(
                 .filter(candidate -> candidate.node().equals(node) && candidate.lives())
                 .findFirst();
         if (copy.isEmpty()) {
-            boolean certain = node.equals(fleet.self())
-                    ? candidates.knowsOwn(holder.place())
-                    : !fleet.hears(node) || fleet.runsEarlierRelease(node);
+            boolean certain = node.equals(fleet.self()) ? candidates.knowsOwn(holder.place()) : !fleet.hears(node);
             return certain ? Optional.of(TurnEligibility.DOWN) : Optional.empty();
         }
         return check(copy.get())

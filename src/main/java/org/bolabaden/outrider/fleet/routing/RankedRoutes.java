@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
 
 /**
- * The routes of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them.
+ * The routes of all nodes with the holders' ranks written into them, as the later steps read them.
  * Pure.
  */
 record RankedRoutes(ReportedRoutes all, List<ClaimRank> ranks) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
@@ -27,7 +26,6 @@ import org.bolabaden.outrider.fleet.holders.FleetView;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -106,7 +104,8 @@ record ReportedRoutesCollector(
         NodeName self = configuredNodes.self();
         Set<NodeName> longDead = ReportedRoutes.overdue(input.connectivity().dead(), input.now());
         Set<String> stopped = stoppedPassthroughNames(notes);
-        Set<NodeName> complete = complete(own);
+        boolean complete =
+                own.begun().isEmpty() && own.traefik().isRead() && !StateDirectoryLossRecovery.lacksContainers(input);
         List<ClaimRank> stored = previous.holders.stored().ranks();
         List<Object> ofSelf = List.of(own.nodeRoutes(), own.containers(), own.begun(), stopped);
         List<Object> inputs = List.of(
@@ -127,13 +126,9 @@ record ReportedRoutesCollector(
                 () -> new Reported(FleetRouteClaims.of(reported.routes(), reported.containers())));
         return steps.of(RankedRoutes.class, inputs, () -> {
             FleetView fleet = HolderState.view(input, configuredNodes);
-            Stream<ClaimRank> recalled = own.begun().isEmpty()
-                    ? Stream.empty()
-                    : fleet.ofEarlierRelease().stream()
-                            .flatMap(peer -> agesBy(peer).ranksOf(self));
             ClaimRankMerger merger =
                     new ClaimRankMerger(fleet, unranked.claims().all(), before.all(), stopped, complete, longDead);
-            return RankedRoutes.of(reported, merger.after(stored, recalled, previous.routes.longDead()));
+            return RankedRoutes.of(reported, merger.after(stored, previous.routes.longDead()));
         });
     }
 
@@ -144,28 +139,6 @@ record ReportedRoutesCollector(
                         && retention.keeps(one.key().id(), one.since()))
                 .map(one -> one.key().id())
                 .collect(Collectors.toSet());
-    }
-
-    /**
-     * Returns the nodes that have their state and have told all their claims. A node's first response may lack its
-     * routes.
-     */
-    private Set<NodeName> complete(LocalRouteClaims own) {
-        Set<NodeName> nodes = new HashSet<>();
-        input.peers().routesByNode().forEach((peer, routes) -> {
-            if (agesBy(peer).begun().isEmpty()
-                    && (routes.isPresent() || !previous.routes.routes().containsKey(peer))) {
-                nodes.add(peer);
-            }
-        });
-        if (own.begun().isEmpty() && own.traefik().isRead() && !StateDirectoryLossRecovery.lacksContainers(input)) {
-            nodes.add(configuredNodes.self());
-        }
-        return nodes;
-    }
-
-    private HostOwnershipTimestampReport agesBy(NodeName peer) {
-        return input.peers().ages().getOrDefault(peer, HostOwnershipTimestampReport.NONE);
     }
 
     GoneNotes notes(LocalRouteClaims own, FleetRouteClaims before) {

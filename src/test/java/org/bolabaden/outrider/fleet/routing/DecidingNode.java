@@ -51,7 +51,6 @@ final class DecidingNode {
     private Optional<TraefikPollResult> traefik = Optional.empty();
     private PreviousRoutingState previous;
     private long readings;
-    private boolean besideEarlierRelease;
 
     /** Starts the node without state. */
     DecidingNode(NodeName name, Path directory, Instant now) throws IOException, ConfigurationException {
@@ -142,12 +141,6 @@ final class DecidingNode {
         return this;
     }
 
-    /** Takes the other node for one of a release that tells ages, and no holders. */
-    DecidingNode besideEarlierRelease() {
-        besideEarlierRelease = true;
-        return this;
-    }
-
     DecidingNode knowsDead(Map<NodeName, Instant> nodes) {
         dead = nodes;
         return this;
@@ -164,7 +157,7 @@ final class DecidingNode {
                                 part(LocalRoutingReport::gone),
                                 dead.keySet())
                         .with(new PeerHolderReports(
-                                part(reported -> Optional.of(reported.holders()).filter(_ -> !besideEarlierRelease)),
+                                part(reported -> Optional.of(reported.holders())),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of()))
                         .withExposures(part(LocalRoutingReport::exposure)),

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.fleet.discovery.routes.HostNameOwnershipTimestamp;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
+import org.bolabaden.outrider.fleet.holders.ClaimRank;
 import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,14 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * node1 has had a name for a day, and loses its state directory. It runs a release without ranks, and node2 has a
- * rival.
- */
+/** node1 has had a name for a day, and loses its state directory. node2 has a rival. */
 class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
-    private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
     private static final HostOwnershipTimestampReport JUST_BEGUN =
             new HostOwnershipTimestampReport(Optional.of(NOW), List.of());
     private static final LocalRoutingReport NOTHING_YET =
@@ -46,9 +42,7 @@ class LostStateTest {
 
     @BeforeEach
     void node2HasRunForADay() throws Exception {
-        node2 = new DecidingNode(OTHER, directory, YESTERDAY)
-                .besideEarlierRelease()
-                .runs(SITE);
+        node2 = new DecidingNode(OTHER, directory, YESTERDAY).runs(SITE);
     }
 
     private static LocalRoutingReport holderReport(Instant since, HostOwnershipTimestampReport ages) {
@@ -83,26 +77,6 @@ class LostStateTest {
     }
 
     @Test
-    void aNodeThatHasKeptItsStateIsBelieved() {
-        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
-
-        assertThat(rankedSince(node2.hears(holderReport(NOW, HostOwnershipTimestampReport.NONE))
-                        .decides(NOW)))
-                .contains(NOW);
-    }
-
-    @Test
-    void aContainerThatComesMuchLaterIsNew() {
-        Instant later = NOW.plusSeconds(3_600);
-        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
-        node2.hears(NOTHING_YET).decides(NOW);
-
-        assertThat(rankedSince(node2.hears(holderReport(later, HostOwnershipTimestampReport.NONE))
-                        .decides(later)))
-                .contains(later);
-    }
-
-    @Test
     void theRoutesOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
         node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
@@ -128,52 +102,23 @@ class LostStateTest {
         LocalRoutingReport node1 = new LocalRoutingReport(
                 Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
 
-        assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
-                .extracting(HostNameOwnershipTimestamp::since)
+        assertThat(node2.hears(node1).decides(NOW).report().holders().ranks())
+                .filteredOn(rank -> rank.claim().node().equals(HERE))
+                .extracting(ClaimRank::since)
                 .containsExactly(YESTERDAY);
     }
 
     @Test
-    void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
-        DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
-        HostOwnershipTimestampReport reported = new HostOwnershipTimestampReport(
-                Optional.empty(),
-                List.of(new HostNameOwnershipTimestamp(HERE, db("shop", NOW).key(), YESTERDAY)));
-
-        RoutingDecision decision = node1.restarted(node1.decides(NOW), NOW)
-                .besideEarlierRelease()
-                .hears(new LocalRoutingReport(Optional.empty(), List.of(), reported))
-                .decides(NOW);
-
-        assertThat(decision.report().containers()).containsExactly(db("shop", NOW));
-    }
-
-    @Test
-    void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        HostOwnershipTimestampReport reported = new HostOwnershipTimestampReport(
-                Optional.empty(), List.of(new HostNameOwnershipTimestamp(HERE, SITE.key(), YESTERDAY)));
-        DecidingNode node1 =
-                new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
-
-        assertThat(node1.decides(NOW).report().ages()).isEqualTo(JUST_BEGUN);
-        assertThat(node1.hears(new LocalRoutingReport(Optional.empty(), List.of(), reported))
-                        .decides(NOW)
-                        .report()
-                        .containers())
-                .containsExactly(SITE.since(YESTERDAY));
-    }
-
-    @Test
-    void noAgeIsToldForAPort() {
+    void aPortHasNoRank() {
         LocalRoutingReport node1 = new LocalRoutingReport(
                 Optional.empty(), List.of(db("shop", YESTERDAY)), HostOwnershipTimestampReport.NONE);
 
-        assertThat(node2.runs(db("blog", AN_HOUR_AGO))
+        assertThat(node2.runs(db("blog", NOW.minusSeconds(3_600)))
                         .hears(node1)
                         .decides(NOW)
                         .report()
-                        .ages()
-                        .remembered())
+                        .holders()
+                        .ranks())
                 .isEmpty();
     }
 }
