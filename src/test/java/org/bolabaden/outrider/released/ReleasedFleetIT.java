@@ -75,7 +75,9 @@ class ReleasedFleetIT {
         }
         return json.isArray()
                 ? IntStream.range(0, json.size()).boxed().flatMap(index -> values(path + "/" + index, json.get(index)))
-                : Stream.of(path + " = " + json);
+                : Stream.of(path + " = " + json)
+                        .filter(_ ->
+                                !StoredFiles.FOR_OLDER_PROGRAMS.matcher(path).matches());
     }
 
     private static void assertKept(JsonNode today, JsonNode recorded, String... pointers) {

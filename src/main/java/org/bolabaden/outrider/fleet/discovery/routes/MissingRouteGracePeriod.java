@@ -46,8 +46,7 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
                 last.stream().collect(Collectors.toMap(NodeRoute::key, Function.identity(), (one, _) -> one));
         List<NodeRoute> next = new ArrayList<>();
         for (NodeRoute route : found) {
-            NodeRoute known =
-                    lacking.remove(lacking.containsKey(route.key()) ? route.key() : formerKey(route, last, found));
+            NodeRoute known = lacking.remove(route.key());
             next.add(known == null ? route : route.since(known.since()));
         }
         Set<String> first = new HashSet<>();
@@ -74,19 +73,6 @@ public record MissingRouteGracePeriod(Set<String> once, Map<String, Instant> emp
 
     private static boolean isHeld(NodeRoute route, List<NodeRoute> found, StoppedContainerClaimRetention retention) {
         return retention.held().contains(route.rule()) && found.stream().noneMatch(route::isUnderSameRule);
-    }
-
-    /**
-     * Returns the key under which an earlier release saved this route, or else its present key. That release prefixed
-     * some router names with their entry point. Finding the old key lets the route keep its age across an upgrade.
-     */
-    private static String formerKey(NodeRoute route, List<NodeRoute> last, List<NodeRoute> found) {
-        return last.stream()
-                .filter(old -> old.isUnderSameRule(route) && old.router().endsWith("-" + route.router()))
-                .map(NodeRoute::key)
-                .filter(key -> found.stream().noneMatch(other -> other.key().equals(key)))
-                .findFirst()
-                .orElse(route.key());
     }
 
     /**

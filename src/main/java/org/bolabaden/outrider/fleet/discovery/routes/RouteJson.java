@@ -20,8 +20,11 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * Writes and reads an {@link NodeRoute} as JSON. The flat fields are for the release that knows only the hop by
- * headers. {@code legs} repeats them for each scheme, with its {@link HeaderHopRequirements}.
+ * Writes and reads a {@link NodeRoute} as JSON. {@code legs} has its router for each scheme.
+ *
+ * <p>An unknown key closes the route, so the known keys include those that releases up to 0.7.0 wrote: {@code secure},
+ * {@code plain}, {@code priority} and {@code allowed} beside {@code legs}, and {@code excused} below it. The first four
+ * count only in a stored route that has no {@code legs}.
  */
 public final class RouteJson {
     private static final int MAX_CAUSE = 2_000;
@@ -48,19 +51,10 @@ public final class RouteJson {
                 .put("rule", route.rule())
                 .put("whole", route.whole())
                 .put("path", route.path().orElse("/"))
-                .put(
-                        "priority",
-                        route.variants().values().stream()
-                                .mapToInt(OwnerRouter::priority)
-                                .min()
-                                .orElseThrow())
-                .put("secure", route.variant(EntryPointScheme.HTTPS).isPresent())
-                .put("plain", route.variant(EntryPointScheme.HTTP).isPresent())
                 .put("login", route.login())
                 .put("http2", route.http2())
                 .put("sticky", route.sticky())
                 .put("since", route.since().toString());
-        route.allowed().forEach(into.putArray("allowed")::add);
         route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
         if (route.path().isEmpty()) {
             into.put("conditional", true);
@@ -111,9 +105,7 @@ public final class RouteJson {
             into.put("needs", requirements.level().name().toLowerCase(Locale.ROOT))
                     .put("door", requirements.exactEntryPoint())
                     .put("cause", requirements.cause())
-                    .put("certain", requirements.certain())
-                    // A key of the released format. It is not read.
-                    .put("excused", false);
+                    .put("certain", requirements.certain());
             requirements.allowed().forEach(into.putArray("allowed")::add);
             requirements.repeated().forEach(into.putArray("repeated")::add);
         }

@@ -40,24 +40,6 @@ class MissingRouteGracePeriodTest {
     }
 
     @Test
-    void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsAge() {
-        String rule = "Host(`a.org`)";
-        NodeRoute released = TestRoutes.route("a.org", rule, "websecure-app", 80, at(0));
-        NodeRoute judged = TestRoutes.route("a.org", rule, "app", 80, at(1));
-
-        assertThat(MissingRouteGracePeriod.NONE
-                        .after(
-                                List.of(released),
-                                List.of(judged),
-                                DOCKER,
-                                new StoppedContainerClaimRetention(Set.of(), at(1)))
-                        .routes())
-                .singleElement()
-                .matches(route ->
-                        route.router().equals("app@docker") && route.since().equals(released.since()));
-    }
-
-    @Test
     void aHeldRouteIsGoneOnlyAfterItsHold() {
         for (int second = 1; second <= 5; second++) {
             last = last.grace()
