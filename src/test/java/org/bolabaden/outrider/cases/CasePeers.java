@@ -39,7 +39,6 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
         return new LatestPeerReports(
                         part(LocalRoutingReport::routes),
                         part(LocalRoutingReport::containers),
-                        part(LocalRoutingReport::ages),
                         part(LocalRoutingReport::gone),
                         dead.keySet())
                 .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of()))

@@ -22,7 +22,6 @@ import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -318,14 +317,11 @@ public final class Peers implements PeerDrainSupplier {
 
     /** Returns what the routing needs of the peers' reports. */
     public LatestPeerReports latestReports() {
-        Map<NodeName, HostOwnershipTimestampReport> ages = new LinkedHashMap<>();
-        byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> ages.put(node, report.ages())));
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
         byNode.forEach((node, peer) -> peer.heardReport().ifPresent(report -> gone.put(node, report.gone())));
         return new LatestPeerReports(
                         routesByNode(),
                         containers(),
-                        ages,
                         gone,
                         byNode.values().stream()
                                 .filter(peer -> peer.failures() > 0

@@ -82,7 +82,7 @@ record RoutingDecisionAssembler(
                 () -> new LocalRoutingReport(
                         routes.map(nodeRoutes -> nodeRoutes.with(passthrough.report())),
                         own.containers(),
-                        HostOwnershipTimestampReport.of(own.begun(), holders.ranks(), nodes.self()),
+                        new HostOwnershipTimestampReport(own.begun()),
                         gone.report(nodes.self()),
                         holders,
                         exposure.own()));

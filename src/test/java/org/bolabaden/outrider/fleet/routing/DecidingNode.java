@@ -153,7 +153,6 @@ final class DecidingNode {
                 new LatestPeerReports(
                                 part(LocalRoutingReport::routes),
                                 part(LocalRoutingReport::containers),
-                                part(LocalRoutingReport::ages),
                                 part(LocalRoutingReport::gone),
                                 dead.keySet())
                         .with(new PeerHolderReports(

@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
-    private static final HostOwnershipTimestampReport JUST_BEGUN =
-            new HostOwnershipTimestampReport(Optional.of(NOW), List.of());
+    private static final HostOwnershipTimestampReport JUST_BEGUN = new HostOwnershipTimestampReport(Optional.of(NOW));
     private static final LocalRoutingReport NOTHING_YET =
             new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 

@@ -252,7 +252,6 @@ final class HostOutrider {
         return new LatestPeerReports(
                         part(NodeReport::routes),
                         part(NodeReport::containers),
-                        part(NodeReport::ages),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
                 .with(new PeerHolderReports(

@@ -16,7 +16,6 @@ import org.bolabaden.outrider.fleet.ownership.NodeExposure;
  *
  * @param routesByNode the routes and passthrough names of each; empty for a peer that answered without any
  * @param containers the containers with Outrider's own labels
- * @param ages what each says about the ages of claims
  * @param gone what each says about gone names
  * @param unanswered the peers that have not answered the last request, and that no other node relays
  * @param removed true if the fleet has removed this node, which then serves only its own containers
@@ -27,7 +26,6 @@ import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 public record LatestPeerReports(
         Map<NodeName, Optional<NodeRoutes>> routesByNode,
         Map<NodeName, List<PublishedPortService>> containers,
-        Map<NodeName, HostOwnershipTimestampReport> ages,
         Map<NodeName, GoneReport> gone,
         Set<NodeName> unanswered,
         boolean removed,
@@ -36,33 +34,31 @@ public record LatestPeerReports(
         Map<NodeName, Optional<NodeExposure>> exposures) {
 
     /** The reports before any peer has answered. */
-    public static final LatestPeerReports NONE =
-            new LatestPeerReports(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
+    public static final LatestPeerReports NONE = new LatestPeerReports(Map.of(), Map.of(), Map.of(), Set.of());
 
     /** Creates the reports of a fleet that has removed no node. */
     public LatestPeerReports(
             Map<NodeName, Optional<NodeRoutes>> routesByNode,
             Map<NodeName, List<PublishedPortService>> containers,
-            Map<NodeName, HostOwnershipTimestampReport> ages,
             Map<NodeName, GoneReport> gone,
             Set<NodeName> unanswered) {
-        this(routesByNode, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE, Map.of());
+        this(routesByNode, containers, gone, unanswered, false, Set.of(), PeerHolderReports.NONE, Map.of());
     }
 
     /** Returns these reports with what is known of removals. */
     public LatestPeerReports within(boolean out, Set<String> former) {
-        return new LatestPeerReports(routesByNode, containers, ages, gone, unanswered, out, former, holders, exposures);
+        return new LatestPeerReports(routesByNode, containers, gone, unanswered, out, former, holders, exposures);
     }
 
     /** Returns these reports with what the peers say about holders. */
     public LatestPeerReports with(PeerHolderReports reports) {
         return new LatestPeerReports(
-                routesByNode, containers, ages, gone, unanswered, removed, formerNodes, reports, exposures);
+                routesByNode, containers, gone, unanswered, removed, formerNodes, reports, exposures);
     }
 
     /** Returns these reports with what the peers say about being public. */
     public LatestPeerReports withExposures(Map<NodeName, Optional<NodeExposure>> reported) {
         return new LatestPeerReports(
-                routesByNode, containers, ages, gone, unanswered, removed, formerNodes, holders, reported);
+                routesByNode, containers, gone, unanswered, removed, formerNodes, holders, reported);
     }
 }
