@@ -213,7 +213,7 @@ public record NodeReportJson(
                 SiteHoldsJson.of(report.drains()),
                 sorted(report.left(), InForce::of),
                 peers,
-                report.routes().map(routes -> tree(routes, NodeRoutesJson::write)),
+                report.routes().map(NodeRoutesJson::write),
                 tree(report.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
                 new TreeMap<>(report.deadProxies()),

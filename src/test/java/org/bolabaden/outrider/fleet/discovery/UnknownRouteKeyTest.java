@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +32,8 @@ class UnknownRouteKeyTest {
 
     /** What node1 makes of node2's routes for the blog and the shop, with that key planted in the blog's route. */
     private DiscoveredServicesMergeResult heard(String place, String key) throws Exception {
-        ObjectNode reported = JsonNodeFactory.instance.objectNode();
-        NodeRoutesJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")), reported);
+        ObjectNode reported =
+                NodeRoutesJson.write(at("10.8.0.2", route("blog.example.org"), route("shop.example.org")));
         ((ObjectNode) reported.at(place)).put(key, "staff");
         Files.writeString(directory.resolve("watcher.yaml"), "{node: node1, discovery: {}}");
         Files.writeString(

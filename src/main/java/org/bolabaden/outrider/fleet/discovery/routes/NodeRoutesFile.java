@@ -58,7 +58,7 @@ public record NodeRoutesFile(Path path) {
     public void write(Map<NodeName, NodeRoutes> known) throws IOException {
         ArrayNode nodes = JsonTrees.array();
         known.forEach(
-                (node, routes) -> NodeRoutesJson.write(routes, nodes.addObject().put("node", node.value())));
+                (node, routes) -> nodes.addObject().put("node", node.value()).setAll(NodeRoutesJson.write(routes)));
         FILE.write(path, new Stored(nodes));
     }
 }

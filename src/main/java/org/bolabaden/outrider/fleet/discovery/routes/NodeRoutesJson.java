@@ -1,8 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery.routes;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -14,6 +15,9 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.config.registry.routes.TraefikEntryPointNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughReportJson;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
+import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -25,32 +29,87 @@ import org.bolabaden.outrider.support.names.HostName;
  * <p>A release that knows only the hop by headers passes on all of {@code routes}. So routes that this would open to
  * strangers are in {@code guarded_routes}, which that release does not read.
  */
-public final class NodeRoutesJson {
+@RegisterForReflection(ignoreNested = false)
+public record NodeRoutesJson(
+        String edge,
+        Optional<String> plainEdge,
+        Optional<EntryPoints> entryPoints,
+        Optional<Long> readTimeoutSeconds,
+        List<JsonNode> routes,
+        List<JsonNode> guardedRoutes,
+        List<String> closed,
+        List<Unshared> home,
+        Optional<JsonNode> facts,
+        Optional<JsonNode> passed)
+        implements JsonRecord {
     private static final int MAX = 10_000;
 
-    private NodeRoutesJson() {}
-
-    /** Writes the routes into a JSON object. Equal routes give equal text. */
-    public static void write(NodeRoutes routes, ObjectNode into) {
-        into.put("edge", routes.edge().toString());
-        routes.plainEdge().ifPresent(url -> into.put("plain_edge", url.toString()));
-        ObjectNode names = into.putObject("entry_points");
-        routes.entryPoints().secure().ifPresent(name -> names.put("secure", name));
-        routes.entryPoints().plain().ifPresent(name -> names.put("plain", name));
-        names.put("certified", routes.entryPoints().certified());
-        names.put("redirects", routes.entryPoints().redirects());
-        routes.readTimeout().ifPresent(time -> into.put("read_timeout_seconds", time.toSeconds()));
-        ArrayNode open = into.putArray("routes");
-        ArrayNode protectedRoutes = into.putArray("guarded_routes");
-        routes.routes()
-                .forEach(route -> RouteJson.write(route, (isProtected(route) ? protectedRoutes : open).addObject()));
-        routes.closed().forEach(into.putArray("closed")::add);
-        ArrayNode localOnly = into.putArray("home");
-        routes.localOnly().forEach(router -> write(router, localOnly.addObject()));
-        routes.capabilities().ifPresent(capabilities -> into.set("facts", TraefikCapabilitiesJson.write(capabilities)));
-        if (!routes.passthrough().equals(PassthroughReport.NONE)) {
-            into.set("passed", PassthroughReportJson.write(routes.passthrough()));
+    record EntryPoints(Optional<String> secure, Optional<String> plain, boolean certified, boolean redirects)
+            implements JsonRecord {
+        TraefikEntryPointNames toNames() {
+            return new TraefikEntryPointNames(
+                    secure.filter(NodeRouteValidator::isName),
+                    plain.filter(NodeRouteValidator::isName),
+                    certified,
+                    redirects);
         }
+    }
+
+    /** Without {@code schemes}, the router has both. */
+    record Unshared(
+            String host,
+            int priority,
+            String rule,
+            Optional<List<String>> schemes,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String tlsOptions)
+            implements SkipIfInvalidRecord {
+        static Unshared of(NodeRoutes.UnsharedRouter router) {
+            return new Unshared(
+                    router.host().text(),
+                    router.priority(),
+                    router.rule(),
+                    Optional.of(router.schemes().stream()
+                            .sorted()
+                            .map(EntryPointScheme::word)
+                            .toList()),
+                    router.tlsOptions());
+        }
+
+        NodeRoutes.UnsharedRouter toRouter() {
+            return new NodeRoutes.UnsharedRouter(
+                    new ClaimedHost(host),
+                    priority,
+                    rule,
+                    Stream.of(EntryPointScheme.values())
+                            .filter(scheme -> schemes.map(words -> words.contains(scheme.word()))
+                                    .orElse(true))
+                            .collect(Collectors.toSet()),
+                    NodeRouteValidator.isName(tlsOptions) ? tlsOptions : "");
+        }
+    }
+
+    /** Equal routes give equal text. */
+    public static ObjectNode write(NodeRoutes all) {
+        TraefikEntryPointNames names = all.entryPoints();
+        return JsonRecordCodec.tree(new NodeRoutesJson(
+                all.edge().toString(),
+                all.plainEdge().map(URI::toString),
+                Optional.of(new EntryPoints(names.secure(), names.plain(), names.certified(), names.redirects())),
+                all.readTimeout().map(Duration::toSeconds),
+                all.routes().stream()
+                        .filter(route -> !isProtected(route))
+                        .<JsonNode>map(RouteJson::write)
+                        .toList(),
+                all.routes().stream()
+                        .filter(NodeRoutesJson::isProtected)
+                        .<JsonNode>map(RouteJson::write)
+                        .toList(),
+                List.copyOf(all.closed()),
+                all.localOnly().stream().map(Unshared::of).toList(),
+                all.capabilities().map(TraefikCapabilitiesJson::write),
+                Optional.of(all.passthrough())
+                        .filter(report -> !report.equals(PassthroughReport.NONE))
+                        .map(PassthroughReportJson::write)));
     }
 
     private static boolean isProtected(NodeRoute route) {
@@ -60,73 +119,38 @@ public final class NodeRoutesJson {
                         requirements.ownerOnly() || !requirements.repeated().isEmpty());
     }
 
-    private static void write(NodeRoutes.UnsharedRouter router, ObjectNode into) {
-        into.put("host", router.host().text())
-                .put("priority", router.priority())
-                .put("rule", router.rule());
-        router.schemes().stream().sorted().map(EntryPointScheme::word).forEach(into.putArray("schemes")::add);
-        if (!router.tlsOptions().isEmpty()) {
-            into.put("tls_options", router.tlsOptions());
-        }
+    /** Reads a node's routes; empty if the JSON has none. */
+    public static Optional<NodeRoutes> read(JsonNode json) {
+        return JsonRecordCodec.readIfValid(json, NodeRoutesJson.class).flatMap(NodeRoutesJson::toRoutes);
     }
 
-    /** Reads a node's routes; empty if the JSON has none. */
-    public static Optional<NodeRoutes> read(JsonNode from) {
-        return url(from.path("edge"))
-                .map(edge -> new NodeRoutes(
-                        edge,
-                        url(from.path("plain_edge")),
-                        entryPoints(from.path("entry_points")),
-                        Stream.concat(
-                                        from.path("routes").valueStream(),
-                                        from.path("guarded_routes").valueStream())
+    private Optional<NodeRoutes> toRoutes() {
+        return url(edge)
+                .map(secure -> new NodeRoutes(
+                        secure,
+                        plainEdge.flatMap(NodeRoutesJson::url),
+                        entryPoints.map(EntryPoints::toNames).orElse(TraefikEntryPointNames.UNKNOWN),
+                        Stream.concat(routes.stream(), guardedRoutes.stream())
                                 .flatMap(one -> RouteJson.read(one).stream())
                                 .limit(MAX)
                                 .sorted(Comparator.comparing(NodeRoute::key))
                                 .toList(),
-                        texts(from.path("closed")).stream()
-                                .filter(HostName::isValid)
-                                .toList(),
-                        from.path("home")
-                                .valueStream()
-                                .map(NodeRoutesJson::unsharedRouter)
+                        closed.stream().filter(HostName::isValid).toList(),
+                        home.stream()
+                                .map(Unshared::toRouter)
                                 .filter(NodeRouteValidator::canBe)
                                 .limit(MAX)
                                 .toList(),
-                        Optional.of(Duration.ofSeconds(
-                                        from.path("read_timeout_seconds").asInt()))
-                                .filter(Duration::isPositive),
-                        TraefikCapabilitiesJson.read(from.path("facts")),
-                        PassthroughReportJson.read(from.path("passed"))));
+                        readTimeoutSeconds
+                                .filter(seconds -> seconds > 0 && seconds <= Integer.MAX_VALUE)
+                                .map(Duration::ofSeconds),
+                        facts.flatMap(TraefikCapabilitiesJson::read),
+                        passed.map(PassthroughReportJson::read).orElse(PassthroughReport.NONE)));
     }
 
-    private static NodeRoutes.UnsharedRouter unsharedRouter(JsonNode from) {
-        return new NodeRoutes.UnsharedRouter(
-                new ClaimedHost(from.path("host").asText()),
-                from.path("priority").asInt(),
-                from.path("rule").asText(),
-                Stream.of(EntryPointScheme.values())
-                        .filter(scheme -> !from.has("schemes")
-                                || texts(from.path("schemes")).contains(scheme.word()))
-                        .collect(Collectors.toSet()),
-                name(from.path("tls_options")).orElse(""));
-    }
-
-    private static TraefikEntryPointNames entryPoints(JsonNode from) {
-        return new TraefikEntryPointNames(
-                name(from.path("secure")),
-                name(from.path("plain")),
-                from.path("certified").asBoolean(),
-                from.path("redirects").asBoolean());
-    }
-
-    private static Optional<String> name(JsonNode text) {
-        return Optional.of(text.asText()).filter(NodeRouteValidator::isName);
-    }
-
-    private static Optional<URI> url(JsonNode text) {
+    private static Optional<URI> url(String text) {
         try {
-            return Optional.of(text.asText())
+            return Optional.of(text)
                     .filter(written ->
                             written.matches("https?://(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+)(:[0-9]{1,5})?/?"))
                     .map(URI::create)
@@ -134,9 +158,5 @@ public final class NodeRoutesJson {
         } catch (IllegalArgumentException nowhere) {
             return Optional.empty();
         }
-    }
-
-    static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.discovery.localroutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.List;
@@ -60,8 +59,7 @@ class CopyLabelsTest {
                 .allMatch(route -> (route.copyPolicy() == CopyPolicy.ONE_AT_A_TIME)
                         == route.host().text().equals("a.example.org"));
         for (NodeRoute route : shared) {
-            ObjectNode json = JsonNodeFactory.instance.objectNode();
-            RouteJson.write(route, json);
+            ObjectNode json = RouteJson.write(route);
             assertThat(RouteJson.read(json)).hasValue(route);
         }
     }

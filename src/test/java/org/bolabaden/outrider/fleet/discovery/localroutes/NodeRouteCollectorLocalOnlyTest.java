@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.localroutes.JudgedTraefik.HOST;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.bolabaden.outrider.config.registry.routes.EntryPointScheme;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
@@ -110,8 +109,7 @@ class NodeRouteCollectorLocalOnlyTest {
         traefik.secure(router, HOST + " && " + condition, "service: app");
 
         NodeRoute route = traefik.judged().shared().getFirst();
-        ObjectNode sent = JsonNodeFactory.instance.objectNode();
-        RouteJson.write(route, sent);
+        ObjectNode sent = RouteJson.write(route);
         assertThat(RouteJson.read(sent).orElseThrow())
                 .returns(router + "@docker", NodeRoute::router)
                 .returns(HOST + " && " + shared, NodeRoute::rule);

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.discovery.localroutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.NOW;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.List;
@@ -111,9 +110,7 @@ class RouterSharingRulesTest {
         NodeRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
                 .shared()
                 .getFirst();
-        ObjectNode reported = JsonNodeFactory.instance.objectNode();
-
-        RouteJson.write(route, reported);
+        ObjectNode reported = RouteJson.write(route);
 
         assertThat(RouteJson.read(reported).map(NodeRoute::auth)).contains(accessControl);
         assertThat(reported.path("login").asBoolean())

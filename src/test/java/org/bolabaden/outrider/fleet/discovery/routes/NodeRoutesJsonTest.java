@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.at;
 import static org.bolabaden.outrider.fleet.discovery.routes.TestRoutes.route;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,9 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What nodes tell each other of their Traefiks. */
 class NodeRoutesJsonTest {
     private static ObjectNode written(NodeRoutes routes) {
-        ObjectNode into = new ObjectMapper().createObjectNode();
-        NodeRoutesJson.write(routes, into);
-        return into;
+        return NodeRoutesJson.write(routes);
     }
 
     @Test

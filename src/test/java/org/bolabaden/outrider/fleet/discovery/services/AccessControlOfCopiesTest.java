@@ -9,7 +9,6 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.node2;
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.state;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,9 +37,7 @@ class AccessControlOfCopiesTest {
     }
 
     private static ObjectNode sent(JudgedTraefik traefik) {
-        ObjectNode json = new ObjectMapper().createObjectNode();
-        RouteJson.write(traefik.app(), json);
-        return json;
+        return RouteJson.write(traefik.app());
     }
 
     private static List<FleetWideRoute> shared(ObjectNode first, ObjectNode second) {
