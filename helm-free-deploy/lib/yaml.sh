@@ -26,9 +26,9 @@ outrider_on() { # DIRECTORY STEP ARGUMENT...
 
 # Prints a line such as `api: listen: 10.8.0.1:9180` for each key. The running container answers faster than a new one. Before the image of
 # this version is built, as in the dry run of an upgrade, the text without its comments has to do: the installer's own spelling is the same.
-keys_of() { # TEXT
-    if [ -z "$ROOT" ] && docker exec -i bolabaden-outrider-1 outrider node keys <<<"$1" 2>/dev/null; then return; fi
-    outrider_alone node keys <<<"$1" 2>/dev/null || sed 's/^#.*//; s/[[:space:]]#.*//' <<<"$1"
+keys_of() { # FILE
+    if [ -z "$ROOT" ] && docker exec -i bolabaden-outrider-1 outrider node keys <"$1" 2>/dev/null; then return; fi
+    outrider_alone node keys <"$1" 2>/dev/null || sed 's/^#.*//; s/[[:space:]]#.*//' "$1"
 }
 
 # Each file's text when it was last read, and its keys.
@@ -36,10 +36,11 @@ declare -A YAML_TEXT=() YAML_KEYS=()
 
 read_yaml() { # FILE
     local text=''
-    if [ -f "$1" ] && [ -r "$1" ]; then text=$(<"$1"); fi
+    # A variable takes no NUL, of which UTF-16 is full.
+    if [ -f "$1" ] && [ -r "$1" ]; then text=$(tr -d '\0' <"$1"); fi
     if [ "$text" = "${YAML_TEXT[$1]:-}" ]; then return; fi
     YAML_TEXT[$1]=$text
-    YAML_KEYS[$1]=$(keys_of "$text")
+    YAML_KEYS[$1]=$([ -z "$text" ] || keys_of "$1")
 }
 
 yaml_has() { # FILE ARGUMENT OF GREP...

@@ -50,6 +50,10 @@ final class PlanSettingsCommand extends SettingsRolloutHelperCommand {
                 here.below("next").read(),
                 new History(editions(directory), here.below("past").read()),
                 hasEdge(directory));
+        if (sender.shared().getOrDefault(SharedFiles.WATCHER, "").contains("\0")) {
+            throw new IOException(
+                    SharedFiles.WATCHER + " is in UTF-16, whose lines apply cannot merge: save it in UTF-8");
+        }
         Set<String> overwritten = overwrite.stream().map(ByteText::of).collect(Collectors.toSet());
         History fresh = offer
                 ? new History(List.of(), Map.of())
