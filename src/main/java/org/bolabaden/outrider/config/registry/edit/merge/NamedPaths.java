@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.edit.merge;
 
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,8 +25,8 @@ public final class NamedPaths {
     private NamedPaths() {}
 
     /** Returns the paths, whether they exist or not. */
-    public static SortedSet<String> in(Map<String, String> configuration) {
-        SortedSet<String> paths = new TreeSet<>(List.of("secrets.env"));
+    public static NavigableSet<String> in(Map<String, String> configuration) {
+        NavigableSet<String> paths = new TreeSet<>(List.of("secrets.env"));
         configuration.forEach((file, text) ->
                 (file.equals(SharedFiles.WATCHER) ? ofWatcher(text) : ofProxy(text)).forEach(paths::add));
         String traefik = configuration.getOrDefault(SharedFiles.TRAEFIK, "");
