@@ -101,7 +101,6 @@ record ReportedRoutesCollector(
     }
 
     RankedRoutes ranked(LocalRouteClaims own, FleetRouteClaims before, GoneNotes notes) {
-        NodeName self = configuredNodes.self();
         Set<NodeName> longDead = ReportedRoutes.overdue(input.connectivity().dead(), input.now());
         Set<String> stopped = stoppedPassthroughNames(notes);
         boolean complete =
