@@ -29,7 +29,7 @@ public final class TraefikRules {
      * The claims whose requests a wildcard's router must not take, although priorities alone would not prevent it. The
      * wildcard's rule excludes those that it overlaps. Every other claim has a router of a higher priority.
      */
-    private final List<HostPathRoute> beforePatterns = new ArrayList<>();
+    private final HostPathRouteIndex beforePatterns = new HostPathRouteIndex();
 
     /** Indexes the hosts and paths that the HTTP services serve, leaving out discovered services. */
     public TraefikRules(Collection<Service> services) {
@@ -104,8 +104,9 @@ public final class TraefikRules {
     }
 
     private String alone(HostPathRoute claim) {
-        List<HostPathRoute> others =
-                claim.host().isWild() ? beforePatterns : withPaths.getOrDefault(claim.host(), List.of());
+        List<HostPathRoute> others = claim.host().isWild()
+                ? beforePatterns.near(claim.host())
+                : withPaths.getOrDefault(claim.host(), List.of());
         String rule = text(claim)
                 + others.stream()
                         .filter(other -> isBefore(other, claim))
