@@ -137,6 +137,19 @@ class PageTruthIT {
         reader.reads("#details .acts", "shop/birch is drained").lacks("#details", "may still make it");
     }
 
+    @Test
+    void aDrainThatCannotBeSavedSaysThatARestartMayUndoIt() throws IOException {
+        Path file = alder.directory().resolve("state/drains.json");
+        Files.deleteIfExists(file);
+        Path obstacle = Files.createDirectories(file.resolve("obstacle"));
+        try {
+            open().clicks(cell("birch")).presses("Drain").reads("#details", "a restart of Outrider may undo it");
+        } finally {
+            Files.delete(obstacle);
+            Files.delete(file);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"incidents, #incidents", "peers, #nodes", "events, #events"})
     void aPartThatCannotBeRefreshedSaysSoWhileTheRestIsLive(String route, String part) {
