@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.Outcome;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Scenario;
+import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -228,6 +229,39 @@ class ContainersWithLabels {
                                 .sh(TraefikHosts.outrider() + " redeploy shop -- sh -c \"docker rm -f shop && "
                                         + hosts.container("shop") + "\""))
                         .repaired(() -> {}));
+    }
+
+    @Test
+    @Order(6)
+    void withoutTheInstallerARollbackHasComposeStartTheEarlierImage() {
+        String release = """
+                mkdir -p /usr/local/store; cd /usr/local/store
+                printf 'FROM nginx:1.29\\n%2$s\\n' | docker build -q -t store:%1$d - >/dev/null
+                cat >compose.yaml <<'END'
+                services:
+                  web:
+                    image: store:%1$d
+                    volumes: ["%3$s:/etc/nginx/nginx.conf:ro"]
+                    labels:
+                      traefik.enable: true
+                      traefik.http.routers.store.rule: Host(`store.example.org`)
+                      traefik.http.routers.store.entrypoints: websecure
+                      traefik.http.routers.store.tls.certresolver: letsencrypt
+                      traefik.http.services.store.loadbalancer.server.port: 80
+                    hostname: store
+                END
+                """;
+        DockerHost node = hosts.node(1);
+        node.sh(release.formatted(1, "LABEL good=yes", hosts.file("nginx.conf")) + "docker compose up -d 2>&1");
+        everyNodeAnswers(echo("store", "store.example.org", "/"), "https://store.example.org/");
+
+        Debian.Ended ended = node.run("exec 2>&1; " + release.formatted(2, "CMD exit 3", hosts.file("nginx.conf"))
+                + TraefikHosts.outrider() + " redeploy --anyway --rollback -- docker compose up -d");
+
+        assertThat(ended.said()).contains("rolling web back to store:1", "the Compose file still names store:2");
+        assertThat(ended.exit()).isOne();
+        everyNodeAnswers(echo("store", "store.example.org", "/"), "https://store.example.org/");
+        node.sh("cd /usr/local/store; docker compose down 2>&1");
     }
 
     @Test
