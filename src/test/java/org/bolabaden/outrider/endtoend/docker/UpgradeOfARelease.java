@@ -7,7 +7,7 @@ import org.bolabaden.outrider.deployment.ManualSection;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Three hosts that the scripts of the last release have set up are upgraded by today's, while clients come. */
+/** Three hosts that the scripts of the last release have set up are upgraded by today's, and go back, while clients come. */
 @Order(0)
 class UpgradeOfARelease {
     @Test
@@ -35,7 +35,30 @@ class UpgradeOfARelease {
                         .contains("there is nothing to do");
             });
             assertThat(fleet.redis(fleet.node(1), 6379, "GET greeting")).contains("hello");
+
+            goBackByTheChangelog(fleet);
         }
+    }
+
+    /** The nodes run neither Prometheus nor Loki, and have no {@code public}, so the changelog's one command is all. */
+    private static void goBackByTheChangelog(VisitedFleet fleet) throws IOException {
+        Checkout older = Checkout.on(fleet.hosts());
+        older.goBackToTheRelease();
+        fleet.nodes()
+                .forEach(node -> fleet.type(
+                        node, ManualSection.BACK_TO_THE_RELEASE.steps().getFirst()));
+
+        fleet.losesNoRequest("the way back", () -> {
+            fleet.type(
+                    fleet.node(1),
+                    "cd " + older.directory() + "; sudo helm-free-deploy/upgrade.sh --fleet --downgrade --build jvm");
+            fleet.awaitWell();
+        });
+
+        assertThat(fleet.nodes())
+                .allSatisfy(
+                        node -> assertThat(node.sh("outrider redeploy --help")).doesNotContain("--rollback"));
+        assertThat(fleet.redis(fleet.node(1), 6379, "GET greeting")).contains("hello");
     }
 
     /** Returns the first line of the response. */
