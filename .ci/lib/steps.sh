@@ -107,12 +107,13 @@ is_current() { # FILE SOURCE...
     [ -e "$1" ] && [ -z "$(find "${@:2}" pom.xml -newer "$1" -print -quit)" ]
 }
 
-# The tests of single sidecars mostly wait, so four of them run side by side. Two cores carry two fleets of whole nodes, but only one of the
+# The tests of single sidecars mostly wait, so six of them run side by side. Two cores carry three fleets of whole nodes, but only one of the
 # oracle's, which read hundreds of routers each second. A fleet that waits for a processor goes on polling, so more at a time cost more in all.
+# Classes run in alphabetical order. SecurityTableIT would be the last and longest of the sidecars' classes, so it starts with the fleets.
 test_native() {
-    local whole_nodes='%regex[.*/outrider/((damage|deployment|endtoend|fleet|oracle|released)/.*|blackbox/(Discovery|Seed))IT.class]'
-    test_on_native sidecars 4 "*IT,!$whole_nodes"
-    test_on_native fleets 2 "$whole_nodes,!OracleIT"
+    local whole_nodes='%regex[.*/outrider/((damage|deployment|endtoend|fleet|oracle|released)/.*|blackbox/(Discovery|Seed|security/SecurityTable))IT.class]'
+    test_on_native sidecars 6 "*IT,!$whole_nodes"
+    test_on_native fleets 3 "$whole_nodes,!OracleIT"
     test_on_native oracle 1 OracleIT
 }
 
