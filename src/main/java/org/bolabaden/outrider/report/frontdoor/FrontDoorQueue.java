@@ -3,8 +3,10 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -60,6 +62,14 @@ final class FrontDoorQueue {
         if (senders < (rateLimiter.isBehind() ? 1 : AT_ONCE)) {
             addSender();
         }
+    }
+
+    /** Moves the requests for a service or host to the front. After a start, thousands may wait before them. */
+    synchronized void putFirst(String name) {
+        Predicate<Waiting> isNamed = next -> next.path().known().name().equals(name);
+        List<Waiting> named = waiting.stream().filter(isNamed).toList();
+        waiting.removeIf(isNamed);
+        named.reversed().forEach(waiting::addFirst);
     }
 
     /**

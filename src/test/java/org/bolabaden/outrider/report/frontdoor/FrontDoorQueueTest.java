@@ -67,6 +67,20 @@ class FrontDoorQueueTest {
         assertThat(requestsInASecond()).isLessThanOrEqualTo(3);
     }
 
+    @Test
+    void aSiteThatAnOperatorAsksAboutDoesNotWaitForTheOthers() throws IOException {
+        ask(6, Duration.ofHours(1));
+        await().until(() -> relieved() == 1);
+
+        queue.putFirst("site5.test");
+        taken.getFirst().close();
+        await().until(() -> relieved() == 2);
+        taken.getLast().close();
+
+        await().until(() -> ended.size() >= 2);
+        assertThat(ended).extracting(sent -> sent.path().known().name()).startsWith("site0.test", "site5.test");
+    }
+
     private void ask(int sites, Duration timeout) {
         TraefikProbeRateLimiter rateLimiter = new TraefikProbeRateLimiter(() -> now);
         rateLimiter.answered(Duration.ofMillis(400).toNanos());
