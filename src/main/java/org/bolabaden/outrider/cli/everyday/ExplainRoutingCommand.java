@@ -34,6 +34,7 @@ import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.api.json.BackendTrafficDetails;
+import org.bolabaden.outrider.report.api.json.ListedBackends;
 import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -124,7 +125,8 @@ public final class ExplainRoutingCommand extends JsonOutputBaseCommand {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                BackendTrafficDetails.Source.NOTHING);
+                BackendTrafficDetails.Source.NOTHING,
+                ListedBackends.ALL);
     }
 
     private static void print(Terminal terminal, ServiceJson.Service service, boolean dryRun) {

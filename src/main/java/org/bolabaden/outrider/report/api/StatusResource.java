@@ -15,6 +15,7 @@ import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.report.api.json.DiscoveredRoutesJson;
 import org.bolabaden.outrider.report.api.json.DnsJson;
+import org.bolabaden.outrider.report.api.json.ListedBackends;
 import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -62,10 +63,7 @@ public class StatusResource {
     @Path("/services")
     public List<ServiceJson.Service> services(@QueryParam("brief") boolean brief) {
         stages.planned().awaitExpected();
-        List<ServiceJson.Service> all = ServiceJson.services(stages);
-        return brief
-                ? all.stream().map(ServiceJson.Service::withoutHealthyBackends).toList()
-                : all;
+        return ServiceJson.services(stages, brief ? ListedBackends.NOTABLE : ListedBackends.ALL);
     }
 
     @GET

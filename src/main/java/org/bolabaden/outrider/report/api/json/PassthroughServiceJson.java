@@ -16,7 +16,8 @@ final class PassthroughServiceJson {
 
     private PassthroughServiceJson() {}
 
-    static ServiceJson.Service of(PassthroughService passthrough, BackendTrafficDetails.Source details) {
+    static ServiceJson.Service of(
+            PassthroughService passthrough, BackendTrafficDetails.Source details, ListedBackends listed) {
         Service service = passthrough.service();
         List<ServiceJson.Backend> backends = passthrough.byBackend().entrySet().stream()
                 .map(entry -> backend(
@@ -38,7 +39,9 @@ final class PassthroughServiceJson {
                         .filter(ServiceJson.Backend::serving)
                         .map(ServiceJson.Backend::backend)
                         .toList(),
-                backends,
+                backends.stream()
+                        .filter(backend -> listed.includes(backend.up(), backend.failing()))
+                        .toList(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -65,36 +65,7 @@ public final class ServiceJson {
             Optional<Traffic> traffic,
             Optional<ContainerAccess> fromContainers,
             Optional<Actions> actions,
-            Optional<String> single) {
-
-        /** Returns a copy without the backends that are healthy and have their whole share of the clients. */
-        public Service withoutHealthyBackends() {
-            List<Backend> notable = backends.stream()
-                    .filter(backend -> !backend.up()
-                            || backend.failing().isPresent()
-                            || backend.share().isPresent())
-                    .toList();
-            return new Service(
-                    name,
-                    section,
-                    aliases,
-                    port,
-                    balance,
-                    healthy,
-                    total,
-                    panic,
-                    muted,
-                    serving,
-                    notable,
-                    primary,
-                    failovers,
-                    discovered,
-                    traffic,
-                    fromContainers,
-                    actions,
-                    single);
-        }
-    }
+            Optional<String> single) {}
 
     /**
      * What Outrider does to a backend of a hand-written haproxy.cfg.
@@ -231,7 +202,7 @@ public final class ServiceJson {
             String reason,
             Optional<BackendsReceivingTraffic.Out> out) {}
 
-    public static List<Service> services(Stages stages) {
+    public static List<Service> services(Stages stages, ListedBackends listed) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         BackendsReceivingTraffic proxies = stages.proxies();
         var all = stages.plan();
@@ -239,9 +210,9 @@ public final class ServiceJson {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return Stream.concat(
                         all.services().values().stream()
-                                .map(plan -> service(plan, health, proxies, stages, accesses, details)),
+                                .map(plan -> service(plan, health, proxies, stages, accesses, details, listed)),
                         PlannedRouting.of(all).passthrough().stream()
-                                .map(passthrough -> PassthroughServiceJson.of(passthrough, details)))
+                                .map(passthrough -> PassthroughServiceJson.of(passthrough, details, listed)))
                 .toList();
     }
 
@@ -249,7 +220,7 @@ public final class ServiceJson {
     public static Service service(String name, Stages stages) {
         BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
         return ServiceLookup.passthrough(name, stages)
-                .map(passthrough -> PassthroughServiceJson.of(passthrough, details))
+                .map(passthrough -> PassthroughServiceJson.of(passthrough, details, ListedBackends.ALL))
                 .orElseGet(() -> {
                     ServicePlan plan = ServiceLookup.find(name, stages);
                     return service(
@@ -260,7 +231,8 @@ public final class ServiceJson {
                             new ContainerAccessFactory(
                                     stages,
                                     () -> ServiceOverview.of(plan, stages).overview()),
-                            details);
+                            details,
+                            ListedBackends.ALL);
                 });
     }
 
@@ -270,7 +242,8 @@ public final class ServiceJson {
             BackendsReceivingTraffic proxies,
             Stages stages,
             ContainerAccessFactory accesses,
-            BackendTrafficDetails.Source details) {
+            BackendTrafficDetails.Source details,
+            ListedBackends listed) {
         return service(
                 plan,
                 health,
@@ -282,7 +255,8 @@ public final class ServiceJson {
                 stages.haproxy()
                         .map(haproxy -> haproxy.actions().get(plan.service().name()))
                         .map(Actions::of),
-                details);
+                details,
+                listed);
     }
 
     /**
@@ -299,29 +273,38 @@ public final class ServiceJson {
             Optional<HistoryRecordingStage> history,
             Optional<ContainerAccess> fromContainers,
             Optional<Actions> actions,
-            BackendTrafficDetails.Source details) {
+            BackendTrafficDetails.Source details,
+            ListedBackends listed) {
         var service = plan.service();
-        List<Backend> backends = plan.servers().stream()
-                .map(server -> backend(
-                        plan,
-                        server,
-                        served,
-                        Optional.ofNullable(health.get(server.backend().id())),
-                        history,
-                        details.of(server.backend(), served.serving(server))))
-                .toList();
+        List<Backend> backends = new ArrayList<>();
+        List<String> serving = new ArrayList<>();
+        int healthy = 0;
+        for (ServerPlan server : plan.servers()) {
+            BackendId id = server.backend().id();
+            Optional<BackendHealth> known = Optional.ofNullable(health.get(id));
+            boolean up = isUp(server, served, known);
+            boolean serves = served.serving(server);
+            healthy += up ? 1 : 0;
+            if (serves) {
+                serving.add(id.endpoint().toString());
+            }
+            BackendTrafficDetails more = details.of(server.backend(), serves);
+            if (listed.includes(up && server.share().isEmpty(), more.failing())) {
+                backends.add(backend(plan, server, served, known, history, more));
+            }
+        }
         return new Service(
                 service.name().value(),
                 service.section().key(),
                 service.aliases(),
                 service.port().stream().boxed().findFirst(),
                 service.balance().key(),
-                (int) backends.stream().filter(Backend::up).count(),
-                backends.size(),
+                healthy,
+                plan.servers().size(),
                 plan.panic(),
                 plan.allMuted(),
-                backends.stream().filter(Backend::serving).map(Backend::backend).toList(),
-                backends,
+                List.copyOf(serving),
+                List.copyOf(backends),
                 primary.map(PrimaryJson::primary),
                 primary.map(PrimaryJson::failovers),
                 DiscoveredRoutesJson.route(service),
@@ -336,6 +319,14 @@ public final class ServiceJson {
                 .filter(turn -> turn.node().isPresent())
                 .map(ServiceTurn::reason)
                 .filter(reason -> !reason.isEmpty());
+    }
+
+    private static boolean isUp(
+            ServerPlan server, BackendsReceivingTraffic.Served served, Optional<BackendHealth> known) {
+        return known.orElseGet(() -> BackendHealth.unverified(Instant.now()))
+                        .verdict()
+                        .up()
+                && served.out(server).isEmpty();
     }
 
     private static Backend backend(
@@ -356,7 +347,7 @@ public final class ServiceJson {
                 backend.local(),
                 backend.url().map(Object::toString),
                 server.address().map(InetAddress::getHostAddress),
-                verdict.up() && served.out(server).isEmpty(),
+                isUp(server, served, known),
                 verdict.status().word(),
                 served.state(server).word(),
                 server.role().word(),

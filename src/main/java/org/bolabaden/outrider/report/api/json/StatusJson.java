@@ -133,10 +133,7 @@ public final class StatusJson {
     public record Problem(String type, String title, int status, String detail) {}
 
     public static Status status(Stages stages) {
-        List<ServiceJson.Service> services = ServiceJson.services(stages);
-        List<ServiceJson.Backend> backends = services.stream()
-                .flatMap(service -> service.backends().stream())
-                .toList();
+        List<ServiceJson.Service> services = ServiceJson.services(stages, ListedBackends.NOTABLE);
         Collection<Peer> peers = stages.peers().fleet().all();
         Overview overview = stages.overview();
         return new Status(
@@ -148,13 +145,16 @@ public final class StatusJson {
                 haproxy(stages),
                 outputs(stages.outputs().statuses()),
                 count(services, service -> !service.serving().isEmpty()),
-                count(backends, ServiceJson.Backend::up),
+                new Counts(
+                        services.stream().mapToInt(ServiceJson.Service::total).sum(),
+                        services.stream().mapToInt(ServiceJson.Service::healthy).sum()),
                 peers.isEmpty() ? Optional.empty() : Optional.of(count(peers, Peer::up)),
                 stages.health().isolation(),
                 DrainsJson.withoutSessions(stages),
                 stages.records().status().map(DnsJson::summary),
                 stages.discovery().view().status().fault(),
-                backends.stream()
+                services.stream()
+                        .flatMap(service -> service.backends().stream())
                         .filter(backend -> !backend.up() && !isAbsent(backend))
                         .toList(),
                 OverviewJson.of(overview),
