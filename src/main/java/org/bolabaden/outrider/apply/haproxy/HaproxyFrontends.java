@@ -59,6 +59,17 @@ public final class HaproxyFrontends {
         public List<Bind> leadingTo(String backend) {
             return binds.getOrDefault(backend, binds.getOrDefault(ANY, List.of()));
         }
+
+        /** Returns the part that concerns one service, which is cheap to compare. */
+        public Reading about(ServiceName service) {
+            String backend = backends.get(service);
+            return backend == null
+                    ? new Reading(worker, Map.of(), Map.of())
+                    : new Reading(
+                            worker,
+                            Map.of(service, backend),
+                            binds.isEmpty() ? binds : Map.of(backend, leadingTo(backend)));
+        }
     }
 
     /** Follows that stage's HAProxy. Its files are not read if built-in templates make all frontends. */

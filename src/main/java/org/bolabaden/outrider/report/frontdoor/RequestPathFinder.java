@@ -44,11 +44,13 @@ final class RequestPathFinder {
         List<RequestPath> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
             ProbedService probed = ProbedService.of(planned, byHost);
+            Optional<HaproxyFrontends.Reading> own =
+                    haproxy.map(read -> read.about(planned.service().name()));
             List<?> inputs = List.of(
                     probed,
                     traefik.map(proxy -> proxy.outcomesOf(probed)),
-                    haproxy.filter(_ -> probed.service().route().isEmpty()));
-            all.addAll(last.of(planned.service().name(), inputs, () -> ofService(probed, settings, traefik, haproxy)));
+                    own.filter(_ -> probed.service().route().isEmpty()));
+            all.addAll(last.of(planned.service().name(), inputs, () -> ofService(probed, settings, traefik, own)));
         }
         traefik.ifPresent(proxy ->
                 proxy.ofOtherNames(PlannedRouting.of(plan), byHost.keySet()).forEach(all::add));
