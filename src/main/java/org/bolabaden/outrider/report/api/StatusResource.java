@@ -85,10 +85,7 @@ public class StatusResource {
     @APIResponse(responseCode = "404", description = "No such host or service")
     public NameJson name(String name, @QueryParam("ask") boolean ask) throws InterruptedException {
         stages.planned().awaitExpected();
-        if (ask) {
-            NameJson.ask(name, stages);
-        }
-        return NameJson.of(name, stages);
+        return NameJson.of(name, ask, stages);
     }
 
     @GET

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -29,47 +29,63 @@ final class FrontDoorQueue {
 
     private final TraefikProbeRateLimiter rateLimiter;
     private final Consumer<Sent> answered;
-    private final Runnable drained;
+    private final Runnable wake;
     private final Duration timeoutWhileBehind;
     // The next four fields are guarded by this object's lock.
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int senders;
     private Deadline heldUp = Deadline.now();
     private Deadline heldUpWhileBehind = Deadline.now();
+    private volatile Set<String> preferred = Set.of();
 
     private record Waiting(RequestPath path, FrontDoorProbe probe) {}
 
     record Sent(RequestPath path, FrontDoorProbe probe, FrontDoorResult result, Duration took) {}
 
-    /** Creates the queue, which calls both listeners on its own threads. */
-    FrontDoorQueue(TraefikProbeRateLimiter rateLimiter, Consumer<Sent> answered, Runnable drained) {
-        this(rateLimiter, answered, drained, HELD_UP_WHILE_BEHIND);
+    /**
+     * Creates the queue, which calls both listeners on its own threads.
+     *
+     * @param wake is run when no request waits any more, or a preferred one has its response
+     */
+    FrontDoorQueue(TraefikProbeRateLimiter rateLimiter, Consumer<Sent> answered, Runnable wake) {
+        this(rateLimiter, answered, wake, HELD_UP_WHILE_BEHIND);
     }
 
     FrontDoorQueue(
-            TraefikProbeRateLimiter rateLimiter,
-            Consumer<Sent> answered,
-            Runnable drained,
-            Duration timeoutWhileBehind) {
+            TraefikProbeRateLimiter rateLimiter, Consumer<Sent> answered, Runnable wake, Duration timeoutWhileBehind) {
         this.rateLimiter = rateLimiter;
         this.answered = answered;
-        this.drained = drained;
+        this.wake = wake;
         this.timeoutWhileBehind = timeoutWhileBehind;
     }
 
     synchronized void add(RequestPath path, FrontDoorProbe probe) {
-        waiting.add(new Waiting(path, probe));
+        Waiting request = new Waiting(path, probe);
+        if (isPreferred(request)) {
+            waiting.addFirst(request);
+        } else {
+            waiting.addLast(request);
+        }
         if (senders < (rateLimiter.isBehind() ? 1 : AT_ONCE)) {
             addSender();
         }
     }
 
-    /** Moves the requests for a service or host to the front. After a start, thousands may wait before them. */
-    synchronized void putFirst(String name) {
-        Predicate<Waiting> isNamed = next -> next.path().known().name().equals(name);
-        List<Waiting> named = waiting.stream().filter(isNamed).toList();
-        waiting.removeIf(isNamed);
-        named.reversed().forEach(waiting::addFirst);
+    /**
+     * Names the services and hosts that an operator waits for. Their requests go first and without a pause, because
+     * after a start thousands may wait before them.
+     */
+    synchronized void prefer(Set<String> names) {
+        preferred = Set.copyOf(names);
+        if (!names.isEmpty()) {
+            List<Waiting> first = waiting.stream().filter(this::isPreferred).toList();
+            waiting.removeIf(this::isPreferred);
+            first.reversed().forEach(waiting::addFirst);
+        }
+    }
+
+    private boolean isPreferred(Waiting request) {
+        return preferred.contains(request.path().known().name());
     }
 
     /**
@@ -124,13 +140,16 @@ final class FrontDoorQueue {
                     ? rateLimiter.spend(TraefikProbeRateLimiter.Cost.HANDSHAKE)
                     : Duration.ZERO;
             advanced(wait);
-            LockSupport.parkNanos(Math.max(wait.toNanos(), APART.toNanos()));
+            LockSupport.parkNanos(Math.max(wait.toNanos(), isPreferred(next) ? 0 : APART.toNanos()));
             long began = System.nanoTime();
             FrontDoorResult result = FrontDoorClient.send(next.probe());
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             answered.accept(new Sent(next.path(), next.probe(), result, took));
+            if (isPreferred(next)) {
+                wake.run();
+            }
             next = poll(took);
         }
-        drained.run();
+        wake.run();
     }
 }

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -58,7 +57,7 @@ public final class RequestPathMonitor {
     private final KeyedMemoizer<ServiceName, List<RequestPath>> byService = new KeyedMemoizer<>();
     private final MemoizedResult<Map<String, ClientRequestCounts>> traefikCounts = new MemoizedResult<>();
     private final Queue<ProbeRequest> requests = new ConcurrentLinkedQueue<>();
-    private final List<ProbeRequest> open = new CopyOnWriteArrayList<>();
+    private final List<ProbeRequest> open = new ArrayList<>();
     private final Runnable wake;
     // The request paths whose proxy is silent or whose container is away, the oldest first.
     private final LinkedHashMap<String, PathProbeHistory> dormant = new LinkedHashMap<>();
@@ -131,7 +130,6 @@ public final class RequestPathMonitor {
             retryLimit
                     .admit(histories.values(), now)
                     .forEach(history -> history.next(now).ifPresent(probe -> queue.add(history.path(), probe)));
-            open.forEach(request -> queue.putFirst(request.name()));
             queue.relieve();
             publish(now);
             atRest = areAllAtRest(now);
@@ -197,6 +195,7 @@ public final class RequestPathMonitor {
             historiesOf(request).forEach(history -> history.probeNow(now));
             open.add(request);
         }
+        queue.prefer(open.stream().map(ProbeRequest::name).collect(Collectors.toSet()));
     }
 
     private void closeRequests(Instant now) {
@@ -320,9 +319,6 @@ public final class RequestPathMonitor {
     private void answered(FrontDoorQueue.Sent sent) {
         responses.add(sent);
         RequestPath path = sent.path();
-        if (open.stream().anyMatch(request -> request.name().equals(path.known().name()))) {
-            wake.run();
-        }
         FrontDoorResult result = sent.result();
         boolean arrived = result.status() > 0
                 || (sent.probe().scheme() == FrontDoorProbe.Scheme.TCP && !result.hadNoConnection());

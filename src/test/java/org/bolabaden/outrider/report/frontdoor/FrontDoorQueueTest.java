@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
 import org.bolabaden.outrider.report.overview.OverviewInput;
@@ -72,7 +73,7 @@ class FrontDoorQueueTest {
         ask(6, Duration.ofHours(1));
         await().until(() -> relieved() == 1);
 
-        queue.putFirst("site5.test");
+        queue.prefer(Set.of("site5.test"));
         taken.getFirst().close();
         await().until(() -> relieved() == 2);
         taken.getLast().close();

@@ -33,23 +33,6 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(700);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Has Outrider's own request sent now, and waits a moment for its response. */
-    public static void ask(String requested, Stages stages) throws InterruptedException {
-        stages.frontDoor().probeNow(nameOf(requested, stages), PROBE_TIMEOUT);
-    }
-
-    private static String nameOf(String requested, Stages stages) {
-        try {
-            return ServiceLookup.passthrough(requested, stages)
-                    .map(PassthroughService::service)
-                    .orElseGet(() -> ServiceLookup.find(requested, stages).service())
-                    .name()
-                    .value();
-        } catch (NotFoundException noService) {
-            return hostOf(requested);
-        }
-    }
-
     private static String hostOf(String requested) {
         return requested
                 .replaceFirst("^https?://", "")
@@ -60,13 +43,15 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     /**
      * Follows a client of a host, a host with a path, or a service's first host.
      *
+     * @param ask whether Outrider's own request is sent first, and its response awaited for a moment
      * @throws NotFoundException if nothing asks for the name, or its service has no host name
      */
-    public static NameJson of(String requested, Stages stages) throws InterruptedException {
+    public static NameJson of(String requested, boolean ask, Stages stages) throws InterruptedException {
         String typed = hostOf(requested);
 
         Optional<PassthroughService> passthrough = ServiceLookup.passthrough(requested, stages);
         if (passthrough.isPresent()) {
+            probeIf(ask, passthrough.get().service().name().value(), stages);
             return of(
                     passthrough.get().copies().name().host(),
                     Optional.of(RequestPathDestination.of(passthrough.get())),
@@ -77,6 +62,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         try {
             plan = ServiceLookup.find(requested, stages);
         } catch (NotFoundException noService) {
+            probeIf(ask, typed, stages);
             NodeStateWithOverview judged = stages.overviewStage().judge();
             RequestPathTracer tracer =
                     new RequestPathTracer(judged.state(), judged.overview(), typed, Optional.empty());
@@ -96,6 +82,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
                                         ServiceHostNameIndex.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
+        probeIf(ask, plan.service().name().value(), stages);
         NodeStateWithOverview judged = ServiceOverview.of(plan, stages);
         return of(host, Optional.of(RequestPathDestination.of(plan, judged.state())), judged, stages);
     }
@@ -109,6 +96,12 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
                 destination.map(found -> found.service().name().value()),
                 lookedUp(host, tracer, stages),
                 tracer.curl());
+    }
+
+    private static void probeIf(boolean ask, String name, Stages stages) throws InterruptedException {
+        if (ask) {
+            stages.frontDoor().probeNow(name, PROBE_TIMEOUT);
+        }
     }
 
     private static List<StepResult> lookedUp(String host, RequestPathTracer tracer, Stages stages)
