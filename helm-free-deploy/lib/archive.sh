@@ -23,7 +23,11 @@ read_backup() { # FILE
 
 # Prints the addresses that the backup's watcher.yaml has for the node's DNS records. It prints none until Outrider's image is there.
 published_addresses() { # FILE
-    keys_of "$(tar -xzOf "$1" etc/watcher.yaml)" | sed -nE 's/^dns: address: (static: )?([0-9A-Fa-f.:]+)$/\2/p'
+    local watcher
+    watcher=$(mktemp)
+    tar -xzOf "$1" etc/watcher.yaml >"$watcher"
+    keys_of "$watcher" | sed -nE 's/^dns: address: (static: )?([0-9A-Fa-f.:]+)$/\2/p'
+    rm "$watcher"
 }
 
 # Prints those of them that the new host lacks. The node's private address is replaced anyway.

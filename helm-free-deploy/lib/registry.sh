@@ -47,7 +47,7 @@ make_registry() {
 # Copies an existing node's services.yaml and services.d into registry/. Outrider reads the originals until watcher.yaml names the copy.
 copy_registry() {
     local etc=$ROOT${SETTINGS[BOLABADEN_ETC]} foreign
-    foreign=$(keys_of "$(<"$etc/services.yaml")" | sed -n '/^include:/,/^[a-z]/{/^include:/p;/^ *-/p}' | sed 's/^include://' |
+    foreign=$(keys_of "$etc/services.yaml" | sed -n '/^include:/,/^[a-z]/{/^include:/p;/^ *-/p}' | sed 's/^include://' |
         tr -s "][,\"' \r" '\n' | grep -vE '^(-|services\.d/.*|)$' || true)
     if [ -n "$foreign" ]; then
         die "REGISTRY is peers, but services.yaml includes $(words "$foreign"). Copy it and all that it includes into $etc/registry," \

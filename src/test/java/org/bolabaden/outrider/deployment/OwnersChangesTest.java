@@ -192,6 +192,18 @@ class OwnersChangesTest {
     }
 
     @Test
+    void aRegistryThatIncludesOtherFilesIsNotCopiedWithoutThem(@TempDir Path scripts) throws IOException {
+        Bootstrapped node = begunWithTheSecondRelease(scripts);
+        node.edit(node.etc().resolve("services.yaml"), "version: 1\n", "version: 1\ninclude: [\"sites/*.yaml\"]\n");
+
+        Bootstrapped.Ended ended = Bootstrapped.run(directory, Map.of(), "--set", "REGISTRY=peers");
+
+        assertThat(ended.exit()).as(ended.said()).isEqualTo(2);
+        assertThat(ended.said()).contains("services.yaml includes sites/*.yaml");
+        assertThat(node.etc().resolve("registry/services.yaml")).doesNotExist();
+    }
+
+    @Test
     void anOptionThatWatcherYamlDoesNotFollowIsNamed() {
         Bootstrapped.first(directory, Map.of());
 
