@@ -348,9 +348,15 @@ class HoldersIT {
 
     @Test
     @Order(9)
-    void aSecondProjectThatTraefikMixesInIsAnErrorAndDoesNotOutliveTheHolder() {
+    void aSecondProjectBesideTheHolderGetsNoClientAndDoesNotOutliveIt() {
         runNotes(alder, "notes2", "");
-        awaitWords("/api/v1/overview", "two copies of notes.example.org have served clients");
+        awaitWords("/api/v1/overview", "a second copy of notes.example.org on alder is denied traffic");
+        awaitNotes("alder");
+        for (int request = 0; request < 10; request++) {
+            assertThat(PassthroughSites.ask(fleet, Source.LAN, alder, ClientRequest.of(Sites.url("notes")))
+                            .container())
+                    .isEqualTo("notes");
+        }
 
         alder.docker().remove("notes");
         awaitWords("/api/v1/overview", "notes.example.org is down: the copy on alder is denied traffic");
