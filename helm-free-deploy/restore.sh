@@ -46,7 +46,7 @@ done
 [ -n "$FILE" ] || die "which backup? For example: sudo $0 node1.tar.gz"
 [ "$(id -u)" -eq 0 ] || die "must run as root: sudo $0 $FILE"
 read_backup "$FILE"
-FORMER=${BACKUP[NODE_ADDRESS]} PUBLIC=${GIVEN[PUBLIC_ADDRESS]:-} LOST=''
+FORMER=${BACKUP[NODE_ADDRESS]} NEW_PUBLIC_ADDRESS=${GIVEN[PUBLIC_ADDRESS]:-} LOST=''
 
 own_address() {
     if has_address "$FORMER"; then
@@ -97,16 +97,16 @@ check_this_host() {
 
 check_published() {
     LOST=$(lost_addresses "$FILE" has_address)
-    check_public_address "$LOST" "$PUBLIC"
+    check_public_address "$LOST" "$NEW_PUBLIC_ADDRESS"
 }
 
 # A host that has kept one public address is taken to have kept the other too.
 republish() {
     local address
-    if [ -z "$PUBLIC" ] || published_addresses "$FILE" | grep -ixF -- "$PUBLIC" >/dev/null; then return; fi
-    rewrite "$WORK/etc/watcher.yaml" outrider_alone node publish "$PUBLIC"
+    if [ -z "$NEW_PUBLIC_ADDRESS" ] || published_addresses "$FILE" | grep -ixF -- "$NEW_PUBLIC_ADDRESS" >/dev/null; then return; fi
+    rewrite "$WORK/etc/watcher.yaml" outrider_alone node publish "$NEW_PUBLIC_ADDRESS"
     for address in $LOST; do
-        if same_family "$address" "$PUBLIC"; then readdress_yaml "$WORK/etc/watcher.yaml" "$address" "$PUBLIC"; fi
+        if same_family "$address" "$NEW_PUBLIC_ADDRESS"; then readdress_yaml "$WORK/etc/watcher.yaml" "$address" "$NEW_PUBLIC_ADDRESS"; fi
     done
 }
 
@@ -114,12 +114,12 @@ republish() {
 name_lost_addresses() {
     local address file
     for address in $LOST; do
-        if ! same_family "$address" "$PUBLIC" && ! grep -qwF -- "$address" "$ETC/watcher.yaml"; then
+        if ! same_family "$address" "$NEW_PUBLIC_ADDRESS" && ! grep -qwF -- "$address" "$ETC/watcher.yaml"; then
             warn "the lost host's $address is no longer published: add this host's to dns.address in $ETC/watcher.yaml"
         fi
     done
     for address in $FORMER $LOST; do
-        if [ "$address" = "$PUBLIC" ] || has_address "$address"; then continue; fi
+        if [ "$address" = "$NEW_PUBLIC_ADDRESS" ] || has_address "$address"; then continue; fi
         while IFS= read -r file; do
             warn "$file still has the lost host's $address: correct it, and run: sudo $BUNDLE/bootstrap.sh"
         done < <(grep -lswF -- "$address" "$ETC"/{traefik/traefik.yml,haproxy/base.cfg,watcher.yaml,compose.override.yaml})
