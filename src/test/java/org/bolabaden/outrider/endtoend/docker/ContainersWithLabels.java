@@ -253,14 +253,14 @@ class ContainersWithLabels {
                 """;
         DockerHost node = hosts.node(1);
         node.sh(release.formatted(1, "LABEL good=yes", hosts.file("nginx.conf")) + "docker compose up -d 2>&1");
-        everyNodeAnswers(echo("store", "store.example.org", "/"), "https://store.example.org/");
+        everyNodeAnswers(echo("store", "store.example.org", "/cart"), "https://store.example.org/cart");
 
         Debian.Ended ended = node.run("exec 2>&1; " + release.formatted(2, "CMD exit 3", hosts.file("nginx.conf"))
                 + TraefikHosts.outrider() + " redeploy --anyway --rollback -- docker compose up -d");
 
         assertThat(ended.said()).contains("rolling web back to store:1", "the Compose file still names store:2");
         assertThat(ended.exit()).isOne();
-        everyNodeAnswers(echo("store", "store.example.org", "/"), "https://store.example.org/");
+        everyNodeAnswers(echo("store", "store.example.org", "/cart"), "https://store.example.org/cart");
         node.sh("cd /usr/local/store; docker compose down 2>&1");
     }
 
