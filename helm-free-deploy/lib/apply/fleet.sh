@@ -103,6 +103,7 @@ apply_to_member() { # NAME
             LEFT_OUT[$1]="when 'sudo ssh ${REACHED[$1]} true' works, run this again"
             ;;
         *)
+            cp "$WORK/nodes/$1/files" "$(refused_files)"
             step_failed "$1 did not take the edits, and no further node was changed" \
                 "correct or undo the edit here, and run this again. This node and those marked ok keep the edit until then"
             ;;
@@ -119,6 +120,7 @@ apply_to_members() {
     fi
     store_history "$WORK/here/history"
     for name in "${TAKING[@]}"; do apply_to_member "$name"; done
+    rm -f "$(refused_files)"
 }
 
 apply_to_fleet() {

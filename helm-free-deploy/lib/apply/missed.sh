@@ -2,15 +2,19 @@
 # A node that an earlier run has not reached first takes that run's edits, so any node can finish an interrupted run. A node that has the
 # edits plans the change, and offers only its editions: what its owner has edited since stays there. Sourced by apply.sh.
 
+# Lists the files of this node's last change if another node has refused it. They are not offered, since their owner may have undone the edit.
+refused_files() { echo "${SETTINGS[BOLABADEN_STATE]}/made/refused"; }
+
 # Reads an archive of `describe_node`, and prints that of `pack_change`. It prints nothing if the other node has a conflicting edit,
 # which its own run then reports.
 offer_settings() {
-    local node=$WORK/nodes/asking
+    local node=$WORK/nodes/asking refused=()
+    if [ -e "$(refused_files)" ]; then mapfile -t refused <"$(refused_files)"; fi
     mkdir -p "$node"
     tar -C "$node" --numeric-owner -xp
     read_own_settings
     prepare_plan "$node"
-    write_plans --offer "$node" >&2
+    write_plans --offer "${refused[@]/#/--overwrite=}" "$node" >&2
     if grep -q '^conflict ' "$node/plan"; then return; fi
     check_addresses "$node" "$(fact_of "$node" NODE)" >&2
     end_if_failed >&2
