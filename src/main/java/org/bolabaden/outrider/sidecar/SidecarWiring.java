@@ -264,7 +264,7 @@ class SidecarWiring {
                                 .map(DiscoveryRoutingResult::accessControlMismatches)
                                 .orElse(Set.of()),
                         new SaturatedBackendAnnouncements(
-                                () -> configuration.peers().fleet().healthyRoutes(),
+                                (node, service) -> configuration.peers().fleet().isFull(node, service),
                                 configuration.discovery().healthyRoutes()::full),
                         checks::probeOnce),
                 context.stateDirectory(),

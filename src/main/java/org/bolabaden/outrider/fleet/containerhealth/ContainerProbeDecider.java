@@ -2,11 +2,11 @@ package org.bolabaden.outrider.fleet.containerhealth;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
@@ -20,7 +20,7 @@ final class ContainerProbeDecider {
     private final LocalContainerPortStates ports;
     private final HealthTracker health;
     private List<DiscoveredBackend> followed = List.of();
-    private Map<NodeName, Set<String>> healthyByNode = Map.of();
+    private Map<NodeName, RouteHealthReport> healthyByNode = Map.of();
 
     /** The backends that their owners have stopped and begun to report as healthy. */
     record Reported(List<DiscoveredBackend> failing, List<DiscoveredBackend> healthy) {}
@@ -41,20 +41,25 @@ final class ContainerProbeDecider {
     }
 
     /** Takes the routes that each other node reports as healthy, and returns what has changed. */
-    Reported onReports(Map<NodeName, Set<String>> now) {
-        Map<NodeName, Set<String>> before = healthyByNode;
+    Reported onReports(Map<NodeName, RouteHealthReport> now) {
+        Map<NodeName, RouteHealthReport> before = healthyByNode;
         healthyByNode = now;
         return new Reported(healthyOnlyIn(before, now), healthyOnlyIn(now, before));
     }
 
-    private List<DiscoveredBackend> healthyOnlyIn(Map<NodeName, Set<String>> one, Map<NodeName, Set<String>> other) {
+    private List<DiscoveredBackend> healthyOnlyIn(
+            Map<NodeName, RouteHealthReport> one, Map<NodeName, RouteHealthReport> other) {
         return followed.stream()
                 .filter(backend -> reportsHealthy(one, backend) && !reportsHealthy(other, backend))
                 .toList();
     }
 
-    private static boolean reportsHealthy(Map<NodeName, Set<String>> healthyByNode, DiscoveredBackend backend) {
-        return healthyByNode.getOrDefault(backend.backend().node(), Set.of()).contains(backend.route());
+    private static boolean reportsHealthy(Map<NodeName, RouteHealthReport> healthyByNode, DiscoveredBackend backend) {
+        return ownersReport(healthyByNode, backend).healthy().contains(backend.route());
+    }
+
+    private static RouteHealthReport ownersReport(Map<NodeName, RouteHealthReport> byNode, DiscoveredBackend backend) {
+        return byNode.getOrDefault(backend.backend().node(), RouteHealthReport.NONE);
     }
 
     ContainerProbeDecision decision(DiscoveredBackend backend) {
@@ -91,9 +96,7 @@ final class ContainerProbeDecider {
         if (reportsHealthy(healthyByNode, backend)) {
             return ContainerProbeDecision.HEALTHY;
         }
-        if (healthyByNode
-                .getOrDefault(backend.backend().node(), Set.of())
-                .contains(LocalRouteHealthPublisher.closedEntry(backend.route()))) {
+        if (ownersReport(healthyByNode, backend).closed().contains(backend.route())) {
             return new ContainerProbeDecision.Dead(new FailureReason(FailureReason.Kind.REFUSED));
         }
         return backend.gone() && healthyByNode.containsKey(backend.backend().node())

@@ -4,20 +4,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 
 /** What this node tells its peers of its own copies. Each change is published. Not thread-safe. */
 final class LocalRouteHealthPublisher {
 
-    private final Consumer<Set<String>> publisher;
+    private final Consumer<RouteHealthReport> publisher;
     private final Set<String> healthy = new HashSet<>();
     private final Set<String> closed = new HashSet<>();
-    private Set<String> unreadyReasons = Set.of();
+    private Set<RouteHealthReport.Unready> unreadyReasons = Set.of();
 
-    LocalRouteHealthPublisher(Consumer<Set<String>> publisher) {
+    LocalRouteHealthPublisher(Consumer<RouteHealthReport> publisher) {
         this.publisher = publisher;
     }
 
@@ -25,14 +24,6 @@ final class LocalRouteHealthPublisher {
         if (isHealthy ? healthy.add(route) : healthy.remove(route)) {
             publish();
         }
-    }
-
-    /**
-     * Returns the entry for a route that no check may ask, and whose container takes no connections. Only its own node
-     * can see that.
-     */
-    static String closedEntry(String route) {
-        return route + " closed";
     }
 
     void closed(String route, boolean dead) {
@@ -52,19 +43,14 @@ final class LocalRouteHealthPublisher {
         }
     }
 
-    void unreadyReasons(Set<String> entries) {
-        if (!unreadyReasons.equals(entries)) {
-            unreadyReasons = entries;
+    void unreadyReasons(Set<RouteHealthReport.Unready> reasons) {
+        if (!unreadyReasons.equals(reasons)) {
+            unreadyReasons = reasons;
             publish();
         }
     }
 
     private void publish() {
-        publisher.accept(Stream.of(
-                        healthy.stream(),
-                        closed.stream().map(LocalRouteHealthPublisher::closedEntry),
-                        unreadyReasons.stream())
-                .flatMap(Function.identity())
-                .collect(Collectors.toSet()));
+        publisher.accept(RouteHealthReport.ofChecks(healthy, closed, unreadyReasons));
     }
 }

@@ -23,6 +23,8 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailu
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachability;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityListener;
 import org.bolabaden.outrider.fleet.discovery.connectivity.TraefikReachabilityMonitor;
+import org.bolabaden.outrider.fleet.discovery.routes.CopyUnreadyReason;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
@@ -54,7 +56,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final HealthTracker health;
     private final ProbeListener listener;
     private final ProbeMetrics metrics;
-    private final Supplier<Map<NodeName, Set<String>>> peers;
+    private final Supplier<Map<NodeName, RouteHealthReport>> peers;
     private final Runnable publisher;
     private final TraefikReachabilityMonitor reachability;
     private final TraefikReachabilityListener edgeListener = this::onHelloResult;
@@ -85,7 +87,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             HealthTracker health,
             ProbeListener listener,
             ProbeMetrics metrics,
-            Supplier<Map<NodeName, Set<String>>> peers,
+            Supplier<Map<NodeName, RouteHealthReport>> peers,
             Runnable publisher) {
         this.discovery = discovery;
         this.reachability = discovery.links().reachability();
@@ -149,7 +151,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                 .collect(Collectors.toSet());
         recheck(unreadyFilter.follow(copies, inTurns, discovery.routing().containerChanges(), Instant.now()));
 
-        healthPublisher.unreadyReasons(unreadyFilter.entries());
+        healthPublisher.unreadyReasons(unreadyFilter.ownReasons());
     }
 
     private void watch(List<DiscoveredBackend> now, ExpeditedHealthCheckScheduler scheduler) {
@@ -178,7 +180,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      * silent.
      */
     public synchronized void onReports() {
-        Map<NodeName, Set<String>> healthyByNode = peers.get();
+        Map<NodeName, RouteHealthReport> healthyByNode = peers.get();
         ContainerProbeDecider.Reported changed = decider.onReports(healthyByNode);
         recheck(unreadyFilter.onReports(healthyByNode, Instant.now()));
         if (scheduler != null) {
@@ -316,7 +318,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private void recheck(List<DiscoveredBackend> changed) {
         if (!changed.isEmpty()) {
             scheduler().atOnce(changed);
-            healthPublisher.unreadyReasons(unreadyFilter.entries());
+            healthPublisher.unreadyReasons(unreadyFilter.ownReasons());
         }
     }
 
@@ -335,8 +337,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                 .toList();
     }
 
-    private void publish(Set<String> entries) {
-        discovery.healthyRoutes().healthy(entries);
+    private void publish(RouteHealthReport checked) {
+        discovery.healthyRoutes().checked(checked);
         publisher.run();
     }
 

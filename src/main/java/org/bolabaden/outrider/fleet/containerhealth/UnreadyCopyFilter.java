@@ -17,7 +17,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.CopyUnreadyReason;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.ownership.StoppedContainerClaimRetention;
@@ -44,7 +46,7 @@ final class UnreadyCopyFilter {
     private final Map<String, OwnRoute> ownRoutes = new HashMap<>();
     private volatile Map<ServiceName, List<DiscoveredBackend>> copies = Map.of();
     private Set<ServiceName> takingTurns = Set.of();
-    private Map<NodeName, Set<String>> reports = Map.of();
+    private Map<NodeName, RouteHealthReport> reports = Map.of();
 
     /**
      * Why a copy is unready, and what follows from it.
@@ -107,7 +109,7 @@ final class UnreadyCopyFilter {
     }
 
     /** Takes what the other nodes report of their routes. Returns the copies to check now. */
-    List<DiscoveredBackend> onReports(Map<NodeName, Set<String>> byNode, Instant now) {
+    List<DiscoveredBackend> onReports(Map<NodeName, RouteHealthReport> byNode, Instant now) {
         boolean same = reports.equals(byNode);
         reports = byNode;
         return same ? List.of() : reviewAll(now);
@@ -142,7 +144,8 @@ final class UnreadyCopyFilter {
     }
 
     private Optional<UnreadyCopy> ofPeer(DiscoveredBackend copy) {
-        return CopyUnreadyReason.reported(reports.getOrDefault(copy.backend().node(), Set.of()), copy.route())
+        return reports.getOrDefault(copy.backend().node(), RouteHealthReport.NONE)
+                .unreadyReason(copy.route())
                 .map(reason -> new UnreadyCopy(copy, reason, false, true, false));
     }
 
@@ -217,10 +220,10 @@ final class UnreadyCopyFilter {
     }
 
     /** Returns why this node's copies are unready, for its report. */
-    Set<String> entries() {
+    Set<RouteHealthReport.Unready> ownReasons() {
         return unreadyCopies.values().stream()
                 .filter(one -> one.copy().backend().local())
-                .map(one -> one.reason().entry(one.copy().route()))
+                .map(one -> new RouteHealthReport.Unready(one.copy().route(), one.reason()))
                 .collect(Collectors.toSet());
     }
 

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.discovery;
 
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
+import org.bolabaden.outrider.fleet.docker.ContainerConditions;
 
 /**
  * The routes that this node reports to its peers as healthy: their containers are healthy, and its Traefik leads to
@@ -12,11 +12,11 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
  */
 public final class RoutesReportedHealthyToPeers {
     private final Runnable changed;
-    private Set<String> healthy = Set.of();
+    private RouteHealthReport checked = RouteHealthReport.NONE;
     private Set<String> misrouted = Set.of();
-    private Set<String> updates = Set.of();
-    private Set<String> full = Set.of();
-    private volatile Set<String> routes = Set.of();
+    private ContainerConditions containers = ContainerConditions.NONE;
+    private Set<ServiceName> full = Set.of();
+    private volatile RouteHealthReport routes = RouteHealthReport.NONE;
 
     /**
      * Starts with no route reported as healthy.
@@ -27,17 +27,15 @@ public final class RoutesReportedHealthyToPeers {
         this.changed = changed;
     }
 
-    /** Returns the keys of the routes that this node reports to its peers as healthy. */
-    public Set<String> routes() {
+    /** Returns what this node reports to its peers. */
+    public RouteHealthReport routes() {
         return routes;
     }
 
-    /**
-     * Sets the keys of the routes whose containers are healthy, and the keys that are followed by a copy's condition.
-     */
-    public void healthy(Set<String> keys) {
+    /** Sets what the health checks have found of the routes. */
+    public void checked(RouteHealthReport found) {
         synchronized (this) {
-            healthy = keys;
+            checked = found;
             combine();
         }
         changed.run();
@@ -55,35 +53,32 @@ public final class RoutesReportedHealthyToPeers {
         changed.run();
     }
 
-    /** Sets the entries for the containers that are being replaced, and returns true if they have changed. */
-    public boolean updates(Set<String> entries) {
+    /** Sets the containers that are being replaced or are stuck, and returns true if they have changed. */
+    public boolean containers(ContainerConditions conditions) {
         synchronized (this) {
-            if (entries.equals(updates)) {
+            if (conditions.equals(containers)) {
                 return false;
             }
-            updates = entries;
+            containers = conditions;
             combine();
         }
         changed.run();
         return true;
     }
 
-    /** Sets the entries for the copies that have no room for another node's clients. */
-    public void full(Set<String> entries) {
+    /** Sets the services whose copies have no room for another node's clients. */
+    public void full(Set<ServiceName> services) {
         synchronized (this) {
-            if (entries.equals(full)) {
+            if (services.equals(full)) {
                 return;
             }
-            full = entries;
+            full = services;
             combine();
         }
         changed.run();
     }
 
     private void combine() {
-        routes = Stream.of(healthy, updates, full)
-                .flatMap(Set::stream)
-                .filter(key -> !misrouted.contains(NodeRoute.hostOf(key)))
-                .collect(Collectors.toUnmodifiableSet());
+        routes = checked.withoutRoutesFor(misrouted).with(full, containers);
     }
 }

@@ -2,26 +2,23 @@ package org.bolabaden.outrider.fleet.docker;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 
 /**
  * What is known of this node's containers beyond their states in Docker's list.
  *
- * @param updates the {@link ContainerUpdateAnnouncement#entry} of each request whose container is being replaced, and
- *     the {@link StuckContainerDetector}
  * @param removedCrashes by request, the containers that have crashed and were removed at once, and the
  *     {@link PrunedContainers}
  * @param vanished by request, the names of the {@link RemovedComposeContainerDetector}
  */
 public record ContainerActivity(
-        Set<String> updates,
+        ContainerConditions conditions,
         Map<String, ContainerState> removedCrashes,
         Map<String, String> vanished,
         HealthCheckLabels checks) {
     public static final ContainerActivity NONE =
-            new ContainerActivity(Set.of(), Map.of(), Map.of(), HealthCheckLabels.NONE);
+            new ContainerActivity(ContainerConditions.NONE, Map.of(), Map.of(), HealthCheckLabels.NONE);
 
     /**
      * Returns the name of the vanished container that had this router for the host, or this

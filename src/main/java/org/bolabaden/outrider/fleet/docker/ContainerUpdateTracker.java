@@ -32,6 +32,10 @@ final class ContainerUpdateTracker {
             return new Update(old, requests, next, true, next == phase ? since : now);
         }
 
+        ContainerUpdateAnnouncement announcement() {
+            return new ContainerUpdateAnnouncement(phase, since.getEpochSecond());
+        }
+
         boolean isOver(Instant now) {
             return Duration.between(since, now)
                             .abs()
@@ -118,12 +122,11 @@ final class ContainerUpdateTracker {
         return update.phase() == ContainerUpdatePhase.STARTED ? Optional.empty() : Optional.of(update.at(phase, now));
     }
 
-    /** Returns the {@link ContainerUpdateAnnouncement#entry} of each request that an update concerns. */
-    Set<String> entries() {
+    /** Returns each request that an update concerns. */
+    Set<ContainerConditions.Update> announced() {
         return byContainer.values().stream()
                 .flatMap(update -> update.requests().stream()
-                        .map(new ContainerUpdateAnnouncement(
-                                update.phase(), update.since().getEpochSecond())::entry))
+                        .map(request -> new ContainerConditions.Update(update.announcement(), request)))
                 .collect(Collectors.toSet());
     }
 }

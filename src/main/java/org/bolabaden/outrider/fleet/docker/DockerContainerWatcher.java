@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public final class DockerContainerWatcher implements Stage {
     private final KeyedMemoizer<String, Set<String>> settingKeys = new KeyedMemoizer<>();
     private @Nullable DockerVolumeWatcher volumes;
     private Map<String, String> vanished = Map.of();
-    private Set<String> stuck = Set.of();
+    private ContainerConditions stuck = ContainerConditions.NONE;
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states =
@@ -314,11 +313,10 @@ public final class DockerContainerWatcher implements Stage {
     }
 
     private ContainerActivity activity() {
-        Set<String> entries = new HashSet<>(updates.entries());
-        entries.addAll(stuck);
         Map<String, ContainerState> lost = new HashMap<>(pruned.byRequest());
         lost.putAll(removed);
-        return new ContainerActivity(entries, lost, vanished, OutriderLabels.checks(running.stream()));
+        return new ContainerActivity(
+                stuck.with(updates.announced()), lost, vanished, OutriderLabels.checks(running.stream()));
     }
 
     private void publish() {

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
@@ -41,8 +42,7 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param routes the routes that its Traefik shares with the peers; empty if it sends none
  * @param containers the services that peers reach at ports which its containers publish
  * @param deadProxies for each of its proxies that it considers dead, the reason
- * @param healthyRoutes the keys of its routes whose containers it checks and finds healthy, and for a copy that is
- *     starting, stopping or impaired its key followed by that condition
+ * @param healthyRoutes which of its routes are healthy, and what else only it can see of its copies
  * @param certificates the certificates that it holds; empty without {@code certificates:}
  * @param registryVersion the registry that it offers to its peers; empty unless distribution.yaml has {@code method:
  *     peers}
@@ -72,7 +72,7 @@ public record NodeReport(
         Optional<NodeRoutes> routes,
         List<PublishedPortService> containers,
         Map<String, String> deadProxies,
-        Set<String> healthyRoutes,
+        RouteHealthReport healthyRoutes,
         Optional<NodeCertificateInventory> certificates,
         Optional<RegistryVersion> registryVersion,
         HostOwnershipTimestampReport ages,
@@ -122,7 +122,7 @@ public record NodeReport(
                 Optional.empty(),
                 List.of(),
                 Map.of(),
-                Set.of(),
+                RouteHealthReport.NONE,
                 Optional.empty(),
                 Optional.empty(),
                 HostOwnershipTimestampReport.NONE,
@@ -222,7 +222,7 @@ public record NodeReport(
     }
 
     /** Returns a copy that reports the containers of these routes as healthy. */
-    public NodeReport withHealthyRoutes(Set<String> routes) {
+    public NodeReport withHealthyRoutes(RouteHealthReport routes) {
         return NodeReportBuilder.of(this, copy -> copy.healthyRoutes = routes);
     }
 

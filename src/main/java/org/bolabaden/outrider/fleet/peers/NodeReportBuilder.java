@@ -10,6 +10,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NodeCertificateInventory;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
@@ -32,7 +33,7 @@ final class NodeReportBuilder {
     Optional<NodeRoutes> routes;
     List<PublishedPortService> containers;
     Map<String, String> deadProxies;
-    Set<String> healthyRoutes;
+    RouteHealthReport healthyRoutes;
     Optional<NodeCertificateInventory> certificates;
     Optional<RegistryVersion> registryVersion;
     HostOwnershipTimestampReport ages;

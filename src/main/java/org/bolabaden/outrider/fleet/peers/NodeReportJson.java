@@ -59,8 +59,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * A {@link NodeReport} as JSON, the form in which {@code /api/v1/local} returns it and {@code peers.json} keeps it.
  *
  * @param clock the time on the reporting node; earlier releases do not send it
- * @param vouched the keys of the routes whose containers the node finds healthy, and keys followed by a copy's
- *     condition
+ * @param vouched the {@link RouteHealthEntries}
  */
 @RegisterForReflection(ignoreNested = false)
 public record NodeReportJson(
@@ -217,7 +216,7 @@ public record NodeReportJson(
                 tree(report.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
                 new TreeMap<>(report.deadProxies()),
-                report.healthyRoutes().stream().sorted().toList(),
+                RouteHealthEntries.write(report.healthyRoutes()),
                 report.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 report.registryVersion().map(RegistryVersion::toString),
                 report.certificates().map(NodeCertificateInventoryJson::write),
@@ -304,7 +303,7 @@ public record NodeReportJson(
                         .filter(deadProxies::containsKey)
                         .collect(Collectors.toMap(
                                 proxy -> proxy, proxy -> printable(deadProxies.getOrDefault(proxy, "")))),
-                Set.copyOf(vouched),
+                RouteHealthEntries.read(vouched),
                 certificates.flatMap(NodeCertificateInventoryJson::read),
                 edition.flatMap(RegistryVersion::read),
                 HostOwnershipTimestampReportJson.read(ages),

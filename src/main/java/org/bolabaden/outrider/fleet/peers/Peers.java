@@ -16,7 +16,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
@@ -297,17 +299,26 @@ public final class Peers implements PeerDrainSupplier {
     }
 
     /**
-     * Returns, for each peer, the routes whose containers it reports as healthy. A peer that has fallen silent has
-     * none.
+     * Returns, for each peer, what it reports of its copies. A peer that has fallen silent is left
+     * out.
      */
-    public Map<NodeName, Set<String>> healthyRoutes() {
-        Map<NodeName, Set<String>> all = new LinkedHashMap<>();
+    public Map<NodeName, RouteHealthReport> healthyRoutes() {
+        Map<NodeName, RouteHealthReport> all = new LinkedHashMap<>();
         byNode.forEach((node, peer) -> {
             if (peer.up()) {
                 peer.lastReport().ifPresent(report -> all.put(node, report.healthyRoutes()));
             }
         });
         return all;
+    }
+
+    /** Returns true if that peer is up, and reports that its copy of the service has no room. */
+    public boolean isFull(NodeName node, ServiceName service) {
+        return Optional.ofNullable(byNode.get(node))
+                .filter(Peer::up)
+                .flatMap(Peer::lastReport)
+                .filter(report -> report.healthyRoutes().full().contains(service))
+                .isPresent();
     }
 
     /** Returns the sites that each peer protects, by its last report. */

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerConnectivityMonitor;
 import org.bolabaden.outrider.fleet.discovery.localroutes.ContainerDrainVerifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStateCollector;
+import org.bolabaden.outrider.fleet.docker.ContainerConditions;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
@@ -77,7 +78,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
             SavedRouting saved,
             Supplier<RoutingDecision> routing,
             Runnable changed,
-            Consumer<Set<String>> updates,
+            Consumer<ContainerConditions> updates,
             EventSink events,
             InstantSource clock) {
         Path stateDirectory = inputs.stateDirectory();
@@ -117,7 +118,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 events);
         this.docker = new DockerContainerWatcher(
                 () -> {
-                    updates.accept(updates());
+                    updates.accept(conditions());
                     changed.run();
                 },
                 poller::expectChange,
@@ -125,8 +126,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
                 clock);
     }
 
-    private Set<String> updates() {
-        return docker.seen().map(seen -> seen.activity().updates()).orElse(Set.of());
+    private ContainerConditions conditions() {
+        return docker.seen().map(seen -> seen.activity().conditions()).orElse(ContainerConditions.NONE);
     }
 
     /** Takes what the poller reads, on the poller's thread. */

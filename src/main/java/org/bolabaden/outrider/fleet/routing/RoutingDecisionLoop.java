@@ -29,6 +29,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.PeerContact;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.ContainerConditions;
 import org.bolabaden.outrider.fleet.docker.DockerContainerWatcher;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
@@ -399,8 +400,8 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         sources.close();
     }
 
-    private void announce(Set<String> updates) {
-        if (healthyRoutes.updates(updates)) {
+    private void announce(ContainerConditions conditions) {
+        if (healthyRoutes.containers(conditions)) {
             listeners.peers().run();
         }
     }

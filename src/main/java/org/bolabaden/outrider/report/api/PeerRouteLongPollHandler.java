@@ -6,9 +6,9 @@ import io.vertx.core.http.HttpServerRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerReportCollector;
@@ -85,11 +85,11 @@ class PeerRouteLongPollHandler {
         return '"' + content + end(report.routes(), report.healthyRoutes());
     }
 
-    private boolean knows(@Nullable String tag, Optional<NodeRoutes> routes, Set<String> healthyRoutes) {
+    private boolean knows(@Nullable String tag, Optional<NodeRoutes> routes, RouteHealthReport healthyRoutes) {
         return tag != null && tag.endsWith(ownEnd.of(List.of(routes, healthyRoutes), () -> end(routes, healthyRoutes)));
     }
 
-    private static String end(Optional<NodeRoutes> routes, Set<String> healthyRoutes) {
+    private static String end(Optional<NodeRoutes> routes, RouteHealthReport healthyRoutes) {
         return "-" + Integer.toHexString(31 * routes.hashCode() + healthyRoutes.hashCode()) + '"';
     }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.StuckContainerDetector;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -31,8 +31,8 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
             CauseKind.UPDATING);
     private static final int MAX_NAMED = 3;
 
-    /** A node's containers, and the entries of its report. */
-    public record OfNode(ContainerNamesByService containers, Set<String> report) {}
+    /** A node's containers, and what it reports of them. */
+    public record OfNode(ContainerNamesByService containers, RouteHealthReport report) {}
 
     private record Named(NodeName node, String container, Optional<String> fault) {
         Stream<String> state() {
@@ -76,9 +76,7 @@ public record ContainerLogsRemedy(Map<NodeName, OfNode> nodes) {
                                 .map(container -> new Named(
                                         node.getKey(),
                                         container.name(),
-                                        StuckContainerDetector.description(
-                                                container.name(),
-                                                node.getValue().report()))))
+                                        node.getValue().report().containers().description(container.name()))))
                 .sorted(Comparator.comparing((Named named) -> named.fault().isEmpty())
                         .thenComparing(Named::log))
                 .limit(MAX_NAMED)

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
+import org.bolabaden.outrider.fleet.docker.ContainerConditions;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.LabelledNames;
 import org.bolabaden.outrider.fleet.gone.GoneReason;
@@ -21,9 +23,9 @@ public final class SitesBeingRedeployed {
      * Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of
      * its project.
      */
-    public static Map<String, ContainerUpdateAnnouncement> of(Plan plan, List<Set<String>> reports) {
+    public static Map<String, ContainerUpdateAnnouncement> of(Plan plan, List<RouteHealthReport> reports) {
         Map<String, ContainerUpdateAnnouncement> steps = new HashMap<>();
-        ContainerUpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
+        ContainerConditions.requestsByUpdate(reports.stream().flatMap(report -> report.containers().updates().stream()))
                 .forEach((announcement, requests) -> names(plan, new LabelledNames(requests))
                         .forEach(name -> steps.putIfAbsent(name, announcement)));
         PlannedRouting.of(plan).gone().all().stream()

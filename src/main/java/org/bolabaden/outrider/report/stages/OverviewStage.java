@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.report.overview.ContainerLogsRemedy;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.DryRunWording;
@@ -130,7 +131,7 @@ public final class OverviewStage implements Stage {
         stale = Deadline.after(MAX_AGE);
         Stages all = stages.get();
         NodeState state = new NodeStateCollector(all).read();
-        List<Set<String>> reports =
+        List<RouteHealthReport> reports =
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
         reports.add(all.discovery().healthyRoutes().routes());
         updates = updates.withAnnounced(SitesBeingRedeployed.of(state.plan(), reports), state.now());
@@ -152,7 +153,7 @@ public final class OverviewStage implements Stage {
 
     private static ContainerLogsRemedy remedy(Stages all) {
         Map<NodeName, ContainerLogsRemedy.OfNode> nodes = new HashMap<>();
-        Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
+        Map<NodeName, RouteHealthReport> reports = all.peers().fleet().healthyRoutes();
         all.peers()
                 .fleet()
                 .all()
@@ -160,7 +161,8 @@ public final class OverviewStage implements Stage {
                         .ifPresent(report -> nodes.put(
                                 peer.node(),
                                 new ContainerLogsRemedy.OfNode(
-                                        report.containerNames(), reports.getOrDefault(peer.node(), Set.of())))));
+                                        report.containerNames(),
+                                        reports.getOrDefault(peer.node(), RouteHealthReport.NONE)))));
         nodes.put(
                 all.services().nameOf(all.settings().node()),
                 new ContainerLogsRemedy.OfNode(

@@ -211,7 +211,7 @@ final class RequestPathFaultCollector {
         }
         return stages.discovery().view().watched().stream()
                 .filter(backend -> backend.backend().node().equals(peer.node())
-                        && report.healthyRoutes().contains(backend.route()))
+                        && report.healthyRoutes().healthy().contains(backend.route()))
                 .flatMap(backend -> Stream.ofNullable(
                                 health.get(backend.backend().id()))
                         .map(BackendHealth::verdict)

@@ -15,6 +15,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.connectivity.ConsecutiveProbeFailures;
 import org.bolabaden.outrider.fleet.discovery.localroutes.RouteContainer;
+import org.bolabaden.outrider.fleet.discovery.routes.CopyUnreadyReason;
+import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
@@ -160,7 +162,7 @@ class UnreadyCopyFilterTest {
     @Test
     void twoCopiesNeverStepBackForEachOther() {
         docker(Kind.STOPPING, OLD);
-        gate.onReports(Map.of(THERE.node(), gate.entries()), now);
+        gate.onReports(Map.of(THERE.node(), RouteHealthReport.ofChecks(Set.of(), Set.of(), gate.ownReasons())), now);
 
         assertThat(gate.unreadyReason(THERE.id())).contains(CopyUnreadyReason.STOPPING);
         assertThat(gate.closed(HERE.id())).isEmpty();

@@ -67,7 +67,7 @@ class ContainerActivityTest {
         }
 
         Map<ContainerUpdateAnnouncement, Set<String>> reported =
-                ContainerUpdateAnnouncement.read(updates.entries().stream());
+                ContainerConditions.requestsByUpdate(updates.announced().stream());
         assertThat(reported.keySet().stream()
                         .map(ContainerUpdateAnnouncement::phase)
                         .findFirst())

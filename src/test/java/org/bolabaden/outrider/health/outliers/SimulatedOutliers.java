@@ -33,7 +33,7 @@ public record SimulatedOutliers(OutlierDetectionStage stage) {
                         Map::of,
                         Optional::empty,
                         Set::of,
-                        new SaturatedBackendAnnouncements(Map::of, _ -> {}),
+                        new SaturatedBackendAnnouncements((_, _) -> false, _ -> {}),
                         prober),
                 state,
                 replan,

@@ -1,8 +1,5 @@
-package org.bolabaden.outrider.fleet.containerhealth;
+package org.bolabaden.outrider.fleet.discovery.routes;
 
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.health.probe.FailureReason;
 
 /**
@@ -27,18 +24,7 @@ public enum CopyUnreadyReason {
     }
 
     /** Returns what stands for the copy's checks while it is passed over. */
-    FailureReason reason() {
+    public FailureReason reason() {
         return reason;
-    }
-
-    /** Returns the entry for the owner's report. It is no route's key, so earlier releases ignore it. */
-    String entry(String route) {
-        return route + " " + reason.detail();
-    }
-
-    static Optional<CopyUnreadyReason> reported(Set<String> entries, String route) {
-        return Stream.of(values())
-                .filter(reason -> entries.contains(reason.entry(route)))
-                .findFirst();
     }
 }
