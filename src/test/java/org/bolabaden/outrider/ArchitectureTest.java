@@ -19,10 +19,15 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
@@ -35,6 +40,7 @@ import org.bolabaden.outrider.plan.ServerStateRule;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.report.overview.RequestPathTracer;
+import org.bolabaden.outrider.sidecar.Feature;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
@@ -53,8 +59,13 @@ class ArchitectureTest {
      * The groups of the picture, each of which imports only those before it. So the health checks do not know the plan,
      * the plan does not know the fleet, and no applier knows {@code report}.
      */
-    private static final List<String> GROUPS =
-            List.of("support", "config", "health", "plan", "fleet", "apply", "report", "sidecar", "cli");
+    private static final List<String> GROUPS = List.of(
+            "support", "config", "health", "plan", "fleet", "apply", "operate", "report", "sidecar", "features", "cli");
+
+    /** The packages that are not of the core, which docs/development/architecture.md lists too. */
+    private static final Pattern OUTSIDE_THE_CORE = Pattern.compile(Pattern.quote(ROOT)
+            + "(Main|cli|features|fleet|config.(distribution|registry.edit)|apply.(?!haproxy|package-info)|apply.haproxy.(files|reload)"
+            + "|report.(frontdoor|notify|otlp|traffic.traefik)).*");
 
     private static final Pattern WRITING = anyOf(
             ROOT + "support.files.(AtomicFile|StagingDirectory|DurableDirectory)",
@@ -89,21 +100,62 @@ class ArchitectureTest {
         assertThat(wrong).isEmpty();
     }
 
-    /** CONTRIBUTING.md names these packages. */
     @Test
-    void theCoreDoesNotImportTheFleet() {
-        ArchRuleDefinition.noClasses()
-                .that()
-                .resideInAnyPackage(
-                        ROOT + "support..",
-                        ROOT + "config..",
-                        ROOT + "health..",
-                        ROOT + "plan..",
-                        ROOT + "apply.haproxy..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(ROOT + "fleet..")
-                .check(CLASSES);
+    void theCoreReachesNoFeatureEvenThroughOtherClasses() {
+        assertThat(waysOutOfTheCore(CLASSES.stream().filter(type -> !isOutsideTheCore(type))))
+                .isEmpty();
+    }
+
+    @Test
+    void theSearchForWaysOutOfTheCoreFindsThoseOfAFeature() {
+        assertThat(waysOutOfTheCore(Stream.of(CLASSES.get(ROOT + "features.outputs.OutputUpdateTrigger"))))
+                .anyMatch(way -> way.contains("fleet.routing.PlannedRouting"));
+    }
+
+    private static List<String> waysOutOfTheCore(Stream<JavaClass> starts) {
+        Deque<JavaClass> todo = starts.collect(Collectors.toCollection(ArrayDeque::new));
+        Set<JavaClass> seen = new HashSet<>(todo);
+        List<String> ways = new ArrayList<>();
+        while (!todo.isEmpty()) {
+            for (Dependency use : todo.remove().getDirectDependenciesFromSelf()) {
+                JavaClass target = use.getTargetClass().getBaseComponentType();
+                if (isOutsideTheCore(target)) {
+                    ways.add(use.getDescription());
+                } else if (target.getName().startsWith(ROOT) && seen.add(target)) {
+                    todo.add(target);
+                }
+            }
+        }
+        return ways;
+    }
+
+    private static boolean isOutsideTheCore(JavaClass type) {
+        return OUTSIDE_THE_CORE.matcher(type.getName()).matches();
+    }
+
+    @Test
+    void theListOfFeaturesNamesEachOfThem() {
+        assertThat(CLASSES.get(ROOT + "features.FeatureList").getReferencedClassObjects().stream()
+                        .map(named -> named.getValue().getName()))
+                .containsExactlyInAnyOrderElementsOf(CLASSES.stream()
+                        .filter(type -> type.isAssignableTo(Feature.class) && !type.isInterface())
+                        .map(JavaClass::getName)
+                        .toList());
+    }
+
+    /** Each class has injected what it reads, so none may fetch a stage by its type. */
+    @Test
+    void onlyTheListOfFeaturesLooksUpBeans() {
+        assertThat(CLASSES.stream()
+                        .filter(
+                                type -> type.getDirectDependenciesFromSelf().stream()
+                                        .anyMatch(
+                                                use -> use.getTargetClass()
+                                                        .getName()
+                                                        .matches(
+                                                                "jakarta.enterprise.inject.(Instance|spi.(CDI|BeanManager))|io.quarkus.arc.Arc")))
+                        .map(JavaClass::getSimpleName))
+                .containsOnly("FeatureList");
     }
 
     @Test
@@ -159,7 +211,8 @@ class ArchitectureTest {
     @Test
     void onlyRenderAndProxyFilesWriteIntoTheProxiesDirectories() {
         Stream<String> writers = CLASSES.stream()
-                .filter(type -> Set.of("fleet", "plan", "apply", "sidecar").contains(group(type)))
+                .filter(type -> Set.of("fleet", "plan", "apply", "operate", "sidecar", "features")
+                        .contains(group(type)))
                 .filter(resideOutsideOfPackages(ROOT + "apply.render..", ROOT + "apply.proxyfiles.."))
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);

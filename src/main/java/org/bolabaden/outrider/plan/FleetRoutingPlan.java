@@ -2,6 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -24,5 +25,38 @@ public interface FleetRoutingPlan {
     /** Returns the number of healthy copies of each passthrough name. */
     default Map<ServiceName, Long> healthyCopies() {
         return Map.of();
+    }
+
+    /** A container that has stopped or whose node is gone, and that is still expected back. */
+    record GoneCopy(ServiceName service, NodeName node) {}
+
+    /**
+     * A host name that a container's labels ask for.
+     *
+     * @param refused whether this node is not to serve it
+     */
+    record LabelledHost(String host, NodeName node, boolean refused) {}
+
+    /** Returns the passthrough names that this node is to serve. */
+    default List<? extends PassedSite> passthrough() {
+        return List.of();
+    }
+
+    default Stream<GoneCopy> goneCopies() {
+        return Stream.empty();
+    }
+
+    default Stream<LabelledHost> labelledHosts() {
+        return Stream.empty();
+    }
+
+    /** Returns true while this node learns again what it has lost with its state directory. */
+    default boolean recovering() {
+        return false;
+    }
+
+    /** Returns the plan in which this travels, with the services that the operator expects. */
+    default Plan expected(Plan plan) {
+        return plan;
     }
 }

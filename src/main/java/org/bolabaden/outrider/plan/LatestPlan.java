@@ -56,6 +56,12 @@ public final class LatestPlan {
         return get().map(PlanToApply::plan).orElse(Plan.EMPTY);
     }
 
+    /** Returns the plan as the operator sees it, with the names that are gone and without those that have ended. */
+    public Plan expected() {
+        Plan plan = plan();
+        return plan.fleet().expected(plan);
+    }
+
     public synchronized void set(PlanToApply next) {
         latest.set(Optional.of(next));
         notifyAll();

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.support.internals.VertxLoops;
  * HTTP interface, so that its clients, however many and however slow, share no thread with the stages that decide.
  */
 @Dependent
-class BackgroundVertxProducer {
+public class BackgroundVertxProducer {
     /** The identifier by which the stages' {@link Vertx} is injected. */
-    static final String NAME = "stages";
+    public static final String NAME = "stages";
 
     /** The name of the event loop's thread. */
     static final String EVENT_LOOP = "stages-eventloop";
@@ -40,7 +40,7 @@ class BackgroundVertxProducer {
                 .setEventLoopPoolSize(1)
                 .setWorkerPoolSize(WORKERS)
                 .setInternalBlockingPoolSize(INTERNAL)
-                // ThreadWatchdog reports blocked threads, so Vert.x' own check for them runs only once an hour.
+                // ThreadWatchdog reports blocked threads, so Vert.x' own check for them is silent until that stops it.
                 .setBlockedThreadCheckInterval(1)
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.HOURS)
                 .setFileSystemOptions(

@@ -1,14 +1,17 @@
 package org.bolabaden.outrider.sidecar;
 
+import io.quarkus.arc.WithCaching;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -16,28 +19,55 @@ import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficCountersListener;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
+import org.bolabaden.outrider.operate.ProxyFiles;
+import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.plan.PlannerThread;
 import org.jboss.logging.Logger;
 
 /**
  * Feeds HAProxy's state back to the earlier stages: the servers that it uses when Outrider first sees it, and the
  * backends that fail users' requests.
  */
+@Singleton
 final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     // The timeout for reading HAProxy's state at the start. It normally answers, or fails, within a millisecond. If it
     // is slower, the stage that applies plans to HAProxy reads the state later.
     private static final Duration DEADLINE = Duration.ofMillis(250);
     private static final Logger LOG = Logger.getLogger(HaproxyHealthFeedback.class);
 
-    private final Supplier<Stages> stages;
+    private final RunningConfiguration configuration;
+    private final PrimaryTrackingStage primaryTracker;
+    private final PlannerThread planner;
+    private final LatestPlan latestPlan;
+    private final Provider<LocalHaproxy> haproxy;
+    private final Provider<OutlierDetectionStage> outliers;
+    private final Provider<ProxyFiles> outputs;
     private final HealthCheckStages checkStages;
     private final HaproxyMetrics metrics;
     private boolean stateRead;
 
-    HaproxyHealthFeedback(Supplier<Stages> stages, HealthCheckStages checkStages, HaproxyMetrics metrics) {
-        this.stages = stages;
+    HaproxyHealthFeedback(
+            RunningConfiguration configuration,
+            PrimaryTrackingStage primaryTracker,
+            PlannerThread planner,
+            LatestPlan latestPlan,
+            @WithCaching Provider<LocalHaproxy> haproxy,
+            @WithCaching Provider<OutlierDetectionStage> outliers,
+            Provider<ProxyFiles> outputs,
+            HealthCheckStages checkStages,
+            HaproxyMetrics metrics) {
+        this.configuration = configuration;
+        this.primaryTracker = primaryTracker;
+        this.planner = planner;
+        this.latestPlan = latestPlan;
+        this.haproxy = haproxy;
+        this.outliers = outliers;
+        this.outputs = outputs;
         this.checkStages = checkStages;
         this.metrics = metrics;
     }
@@ -66,13 +96,11 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
     /** Takes over which servers are in use, and returns true if that calls for a new plan. */
     boolean adopt(ActualState actual) {
         Map<BackendId, InetAddress> serving = ServersUpAtStartup.of(
-                        actual, stages.get().services().services().values())
+                        actual, configuration.services().services().values())
                 .serving();
-        boolean held = stages.get()
-                .primaries()
-                .adopt(serving.keySet().stream()
-                        .collect(Collectors.groupingBy(BackendId::service, Collectors.toSet())));
-        return stages.get().health().adopt(serving) || held;
+        boolean held = primaryTracker.adopt(
+                serving.keySet().stream().collect(Collectors.groupingBy(BackendId::service, Collectors.toSet())));
+        return checkStages.health.adopt(serving) || held;
     }
 
     /**
@@ -83,13 +111,13 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
      */
     long onFirstSeen(ActualState actual) {
         // Check the outputs again: HAProxy may have started with one that was just being replaced.
-        stages.get().outputs().renderSoon();
+        outputs.get().renderSoon();
         if (!adopt(actual)) {
             return 0;
         }
         // Read the latest plan's number before requesting a new plan, so that the new one does not count as outdated.
-        long outdated = stages.get().planned().begun();
-        stages.get().planner().replan();
+        long outdated = latestPlan.begun();
+        planner.replan();
         return outdated;
     }
 
@@ -99,32 +127,32 @@ final class HaproxyHealthFeedback implements Stage, TrafficCountersListener {
      */
     @Override
     public void suspected(BackendId backend, PassiveCheckSignal signal) {
-        NodeSettings.HealthChecks checks = stages.get().settings().healthChecks();
+        NodeSettings.HealthChecks checks = configuration.settings().healthChecks();
         // A busy backend looks stalled again and again, and more checks would only lengthen its queue.
         if (checks.passive()
                 && !(signal == PassiveCheckSignal.STALL
-                        && stages.get().health().busy().contains(backend))) {
+                        && checkStages.health.busy().contains(backend))) {
             metrics.suspected(signal);
             if (signal == PassiveCheckSignal.CONNECT_ERRORS) {
-                checkStages.followed().connectionFailed(backend);
-                checkStages.markDowns().connectionFailed(backend);
+                checkStages.followed.connectionFailed(backend);
+                checkStages.markDowns.connectionFailed(backend);
             }
-            checkStages.engine().suspect(backend, checks.consecutiveFailures(), checks.succession());
+            checkStages.engine.suspect(backend, checks.consecutiveFailures(), checks.succession());
         }
     }
 
     @Override
     public void answered(BackendId backend, Instant after) {
-        stages.get().health().answeredClient(backend, after);
+        checkStages.health.answeredClient(backend, after);
     }
 
     @Override
     public void counted() {
-        stages.get().outliers().onHaproxyRead();
-        checkStages.markDowns().refusingLoad(stages.get().outliers().refusingLoad());
-        stages.get()
-                .haproxy()
+        outliers.get().onHaproxyRead();
+        checkStages.markDowns.refusingLoad(outliers.get().refusingLoad());
+        haproxy.get()
+                .stage()
                 .flatMap(HaproxySyncStage::responses)
-                .ifPresent(counts -> checkStages.markDowns().counted(counts).forEach(checkStages.engine()::probeSoon));
+                .ifPresent(counts -> checkStages.markDowns.counted(counts).forEach(checkStages.engine::probeSoon));
     }
 }

@@ -3,12 +3,12 @@ package org.bolabaden.outrider.sidecar;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -17,15 +17,18 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class HaproxyRuntimeUpdateTrigger {
-    private final Stages stages;
+    private final RegistryReloader reloader;
+    private final LocalHaproxy localHaproxy;
 
-    HaproxyRuntimeUpdateTrigger(Stages stages) {
-        this.stages = stages;
+    HaproxyRuntimeUpdateTrigger(RegistryReloader reloader, LocalHaproxy localHaproxy) {
+        this.reloader = reloader;
+        this.localHaproxy = localHaproxy;
     }
 
     @Incoming(PlanChannel.PLANS)
     void follow(PlanToApply update) {
-        stages.haproxy()
+        localHaproxy
+                .stage()
                 .ifPresent(haproxy -> haproxy.reconcileLoop().submit(certain(update.plan()), update.causedAt()));
     }
 
@@ -34,12 +37,11 @@ class HaproxyRuntimeUpdateTrigger {
      * long, and would give the sessions to one that stands by.
      */
     private Plan certain(Plan plan) {
-        if (!PlannedRouting.of(plan).recovering()) {
+        if (!plan.fleet().recovering()) {
             return plan;
         }
         Map<ServiceName, ServicePlan> written = new LinkedHashMap<>(plan.services());
-        written.keySet()
-                .retainAll(stages.registry().running().registry().services().keySet());
+        written.keySet().retainAll(reloader.running().registry().services().keySet());
         return plan.with(written);
     }
 }

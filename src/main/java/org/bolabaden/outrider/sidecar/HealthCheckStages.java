@@ -1,46 +1,71 @@
 package org.bolabaden.outrider.sidecar;
 
+import io.quarkus.arc.WithCaching;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
-import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
 import org.bolabaden.outrider.health.followed.EarlyMarkDownPolicies;
 import org.bolabaden.outrider.health.followed.FollowedCheckFilter;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
+import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.RecentCheckDurations;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.replicas.RedisPrimaryReplicaMixDetector;
 import org.bolabaden.outrider.health.standby.StandbyFailureFilter;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Settings;
 import org.bolabaden.outrider.health.verdicts.ReachabilityProber;
+import org.bolabaden.outrider.plan.HealthEventReporter;
+import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
-/** The stages that check backends and judge their health. */
-record HealthCheckStages(
-        OutboundAddressPolicy addresses,
-        ProbeEngine engine,
-        RedundantCheckFilter redundantChecks,
-        HealthTracker health,
-        RecentCheckDurations recent,
-        ReachabilityProber reachability,
-        HealthCheckDeduplicator sharing,
-        HealthCheckCounter counter,
-        RedisPrimaryReplicaMixDetector replicas,
-        StandbyFailureFilter standbys,
-        FollowedCheckFilter followed,
-        EarlyMarkDownPolicies markDowns) {
+/** Makes the stages that check backends and judge their health, and joins them from the probe engine to the verdict. */
+@Singleton
+final class HealthCheckStages {
+    @Produces
+    @Singleton
+    final ProbeEngine engine;
+
+    @Produces
+    @Singleton
+    final HealthTracker health;
+
+    @Produces
+    @Singleton
+    final RecentCheckDurations recent = new RecentCheckDurations();
+
+    @Produces
+    @Singleton
+    final HealthCheckCounter counter;
+
+    final OutboundAddressPolicy addresses;
+    final FollowedCheckFilter followed;
+    final EarlyMarkDownPolicies markDowns;
+    private final FilteredChecks filtered;
+    private final ReachabilityProber reachability;
+    private final RedisPrimaryReplicaMixDetector replicas;
+    private final StandbyFailureFilter standbys;
+
     /**
      * Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health
      * tracker.
@@ -65,68 +90,73 @@ record HealthCheckStages(
         }
     }
 
-    static HealthCheckStages of(
-            StageContext context, ConfigurationStages configuration, CircularDependencyCallbacks callbacks) {
+    HealthCheckStages(
+            StageContext context,
+            RunningConfiguration configuration,
+            RegistryReloader registry,
+            ProbeRequestCountExchange exchange,
+            PlannerThread planner,
+            @WithCaching Provider<HealthEventReporter> healthEvents,
+            @WithCaching Provider<Features> features) {
         NodeSettings settings = context.settings();
-        ReachabilityProber reachability =
-                new ReachabilityProber(context.events(), configuration::running, callbacks::health, callbacks::engine);
-        HealthCheckCounter counter = new HealthCheckCounter(
-                configuration::services, configuration.peers().probeCounts());
-        HealthTracker health = new HealthTracker(
+        reachability = new ReachabilityProber(context.events(), configuration::get, this::health, this::engine);
+        counter = new HealthCheckCounter(configuration::services, exchange);
+        health = new HealthTracker(
                 Settings.of(settings.healthChecks()),
                 context.clock(),
                 () -> ThreadLocalRandom.current().nextDouble(),
-                callbacks::onVerdict,
+                change -> onVerdict(change, features.get(), healthEvents.get(), planner),
                 reachability,
-                callbacks.sharedPacing().orWhileUp(configuration.discovery().view()::minInterval),
-                new OnDemandCheckRunner(callbacks::engine, counter));
-
-        ProbeMetrics probes = new ProbeMetrics(context.meters(), counter::sent);
-        RecentCheckDurations recent = new RecentCheckDurations();
-        OutboundAddressPolicy addresses = OutboundAddressPolicy.of(configuration::settings, configuration::services);
-        RedisPrimaryReplicaMixDetector replicas = new RedisPrimaryReplicaMixDetector(
-                () -> configuration.registry().running().registry(),
-                backend -> callbacks.engine().probeOnce(backend));
-        EarlyMarkDownPolicies markDowns =
-                new EarlyMarkDownPolicies(health, backend -> callbacks.engine().probeSoon(backend));
-        StandbyFailureFilter standbys = new StandbyFailureFilter(
+                this::pace,
+                new OnDemandCheckRunner(this::engine, counter));
+        addresses = OutboundAddressPolicy.of(configuration::settings, configuration::services);
+        replicas = new RedisPrimaryReplicaMixDetector(
+                () -> registry.running().registry(), backend -> engine().probeOnce(backend));
+        markDowns = new EarlyMarkDownPolicies(health, backend -> engine().probeSoon(backend));
+        standbys = new StandbyFailureFilter(
                 health::of,
-                port -> callbacks
-                        .engine()
-                        .probeWithTimeout(port, port.check().schedule().timeout()),
+                port -> engine().probeWithTimeout(port, port.check().schedule().timeout()),
                 new Results(markDowns, recent, counter, replicas));
-        FollowedCheckFilter followed = new FollowedCheckFilter(standbys, context.clock());
-        RedundantCheckFilter redundantChecks = new RedundantCheckFilter(
-                configuration.discovery(),
-                callbacks::engine,
-                health,
-                followed,
-                probes,
-                () -> configuration.peers().fleet().healthyRoutes(),
-                configuration.peers()::publishSoon);
-        ProbeEngine engine = ProbeEngine.start(
+        followed = new FollowedCheckFilter(standbys, context.clock());
+        filtered = new FilteredChecks(features::get, new ProbeMetrics(context.meters(), counter::sent), followed);
+        engine = ProbeEngine.start(
                 ProbeDefaults.settings(
                         settings.node(),
                         configuration::services,
                         settings.healthChecks().maxConcurrent(),
                         addresses),
-                redundantChecks,
+                filtered,
                 context.events());
-        HealthCheckDeduplicator sharing =
-                new HealthCheckDeduplicator(context.vertx(), health, engine, configuration::running);
-        return new HealthCheckStages(
-                addresses,
-                engine,
-                redundantChecks,
-                health,
-                recent,
-                reachability,
-                sharing,
-                counter,
-                replicas,
-                standbys,
-                followed,
-                markDowns);
+    }
+
+    private ProbeEngine engine() {
+        return engine;
+    }
+
+    private HealthTracker health() {
+        return health;
+    }
+
+    private Optional<Duration> pace(BackendId backend, BackendVerdict.Status settled) {
+        return filtered.pace(backend, settled);
+    }
+
+    private void onVerdict(
+            BackendVerdictChange change, Features features, HealthEventReporter healthEvents, PlannerThread planner) {
+        healthEvents.changed(change);
+        Optional<ProbeResult> last = health.of(change.backend().id()).flatMap(BackendHealth::last);
+        features.tell(listener -> listener.onVerdict(change, last));
+        planner.replan();
+    }
+
+    /** Returns the filters that must know a configuration before HAProxy's reports of it arrive. */
+    List<Stage> filters() {
+        return List.of(standbys, followed, markDowns);
+    }
+
+    /** Returns the stages that make the checks, in the order in which they start. */
+    List<Stage> checkers() {
+        return List.of(recent, replicas, filtered, engine, reachability);
     }
 
     /** Makes one check beside the schedule, which does not count as a client either. */

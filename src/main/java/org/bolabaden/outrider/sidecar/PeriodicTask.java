@@ -4,14 +4,14 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.process.ResidentMemoryTrimmer;
 
-/** A periodic background task, run on a worker thread that may wait for a disk. */
+/** A periodic background task, which may wait for a disk. It has a thread only while it runs. */
 final class PeriodicTask implements Stage {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -20,6 +20,8 @@ final class PeriodicTask implements Stage {
     private final Duration interval;
     private final BooleanSupplier needed;
     private final Runnable work;
+
+    private final AtomicBoolean running = new AtomicBoolean();
     private Optional<Long> timer = Optional.empty();
 
     private PeriodicTask(Vertx vertx, Duration first, Duration interval, BooleanSupplier needed, Runnable work) {
@@ -31,7 +33,7 @@ final class PeriodicTask implements Stage {
     }
 
     /**
-     * Returns the task that repeats failed writes until the disk takes them. It wakes no worker while no write has
+     * Returns the task that repeats failed writes until the disk takes them. It starts no thread while no write has
      * failed.
      */
     static PeriodicTask retryWrites(Vertx vertx, List<FailedWriteRetrier> writers) {
@@ -52,13 +54,13 @@ final class PeriodicTask implements Stage {
                 vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ResidentMemoryTrimmer::release);
     }
 
-    /** Returns the task that shrinks the young generation after a change. It wakes no worker unless that is due. */
+    /** Returns the task that shrinks the young generation after a change. It starts no thread unless that is due. */
     static PeriodicTask shrinkYoung(Vertx vertx, YoungGenerationSizer young) {
         return new PeriodicTask(
                 vertx, HeapTrimmer.SETTLE_TIME, HeapTrimmer.SETTLE_TIME, young::isTooLarge, young::shrink);
     }
 
-    /** Returns the task that trims the heap. It wakes no worker unless that is due. */
+    /** Returns the task that trims the heap. It starts no thread unless that is due. */
     static PeriodicTask trimHeap(Vertx vertx, HeapTrimmer heap) {
         return new PeriodicTask(vertx, HeapTrimmer.SETTLE_TIME, HeapTrimmer.SETTLE_TIME, heap::isDue, heap::trim);
     }
@@ -72,8 +74,17 @@ final class PeriodicTask implements Stage {
     }
 
     private void workIfNeeded() {
-        if (needed.getAsBoolean()) {
-            vertx.executeBlocking(Executors.callable(work), false);
+        if (!running.get() && needed.getAsBoolean()) {
+            running.set(true);
+            Thread.ofPlatform().name("chore").daemon().start(this::work);
+        }
+    }
+
+    private void work() {
+        try {
+            work.run();
+        } finally {
+            running.set(false);
         }
     }
 

@@ -11,23 +11,19 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 
 /**
- * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxyRuntimeUpdateTrigger},
- * {@link ProxyFileWriteTrigger} and {@link OutputUpdateTrigger}.
+ * The channel {@code plans}. {@link HaproxyRuntimeUpdateTrigger} subscribes to it, and so may any feature.
  *
  * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel
  * carries on in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the
  * loop that writes responses.
  */
 @ApplicationScoped
-class PlanChannel {
-    static final String PLANS = "plans";
-    // The channel carries nothing until this many appliers have subscribed, and the start fails with any other number.
-    private static final int APPLIERS = 3;
+public class PlanChannel {
+    public static final String PLANS = "plans";
 
     private final Emitter<PlanToApply> plans;
 
-    PlanChannel(
-            @Channel(PLANS) @Broadcast(APPLIERS) @OnOverflow(OnOverflow.Strategy.LATEST) Emitter<PlanToApply> plans) {
+    PlanChannel(@Channel(PLANS) @Broadcast @OnOverflow(OnOverflow.Strategy.LATEST) Emitter<PlanToApply> plans) {
         this.plans = plans;
     }
 

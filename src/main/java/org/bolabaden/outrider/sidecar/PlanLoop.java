@@ -1,25 +1,29 @@
 package org.bolabaden.outrider.sidecar;
 
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
-import org.bolabaden.outrider.health.followed.EarlyMarkDownPolicies;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
+import org.bolabaden.outrider.operate.ProxyFiles;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanToApply;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
+import org.bolabaden.outrider.plan.Routing;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -27,31 +31,61 @@ import org.bolabaden.outrider.support.time.Deadline;
  *
  * <p>A plan tells when, if nothing else happens, another could be due; {@link PlannerThread} makes it then.
  */
+@Singleton
 final class PlanLoop {
     private static final Duration FOR_THE_LAST_PLAN = Duration.ofSeconds(2);
 
     private final PlanChannel plans;
-    private final Stages stages;
-    private final Planner planner;
+    private final HealthEventReporter healthEvents;
+    private final Routing routing;
+    private final PrimaryTrackingStage primaryTracker;
+    private final DrainManager drainManager;
+    private final OutlierDetectionStage outlierStage;
+    private final PlannerThread planner;
+    private final LatestPlan latestPlan;
+    private final LocalHaproxy localHaproxy;
+    private final ProxyFiles proxyFiles;
+    private final Planner decider;
+    private final Features features;
     // The files can lag behind the plans, so this stays true once any plan has lowered a weight.
     private volatile boolean hasLowered;
 
-    PlanLoop(PlanChannel plans, Stages stages, EarlyMarkDownPolicies markDowns) {
+    PlanLoop(
+            PlanChannel plans,
+            Routing routing,
+            PrimaryTrackingStage primaryTracker,
+            DrainManager drainManager,
+            OutlierDetectionStage outlierStage,
+            PlannerThread planner,
+            LatestPlan latestPlan,
+            LocalHaproxy localHaproxy,
+            ProxyFiles proxyFiles,
+            HealthEventReporter healthEvents,
+            HealthCheckStages checks,
+            Features features) {
         this.plans = plans;
-        this.stages = stages;
-        this.planner = new Planner(
+        this.routing = routing;
+        this.primaryTracker = primaryTracker;
+        this.drainManager = drainManager;
+        this.outlierStage = outlierStage;
+        this.planner = planner;
+        this.latestPlan = latestPlan;
+        this.localHaproxy = localHaproxy;
+        this.proxyFiles = proxyFiles;
+        this.healthEvents = healthEvents;
+        this.features = features;
+        this.decider = new Planner(
                 new Planner.Sources(
-                        stages.planned()::begin,
-                        () -> stages.discovery()
-                                .routing()
-                                .forPlan(stages.peers().membership().isRemoved()),
-                        stages.health(),
-                        stages.primaries()::primaries,
-                        stages.drains()::settle,
-                        stages.healthEvents()::settle,
-                        stages.outliers()::outliers,
-                        () -> stages.haproxy()
-                                .map(haproxy -> Stream.of(haproxy.leftToHaproxy(), markDowns.sharingAFault())
+                        latestPlan::begin,
+                        routing::forPlan,
+                        checks.health,
+                        primaryTracker::primaries,
+                        drainManager::settle,
+                        healthEvents::settle,
+                        outlierStage::outliers,
+                        () -> localHaproxy
+                                .stage()
+                                .map(haproxy -> Stream.of(haproxy.leftToHaproxy(), checks.markDowns.sharingAFault())
                                         .flatMap(Set::stream)
                                         .collect(Collectors.toSet()))
                                 .orElse(Set.of())),
@@ -59,19 +93,19 @@ final class PlanLoop {
     }
 
     void plan(ReplanRequest request) {
-        Planner.Made made = planner.make(request.time(), request.at());
-        stages.planner().replanAt(made.again());
+        Planner.Made made = decider.make(request.time(), request.at());
+        planner.replanAt(made.again());
         PlanToApply update = made.update();
-        LatestPlan planned = stages.planned();
+        LatestPlan planned = latestPlan;
         if (update.byTime() && planned.get().filter(update::sameAs).isPresent()) {
             // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
             return;
         }
-        stages.otlp().ifPresent(export -> export.planned(update.plan().sequence(), update.readAt()));
-        stages.healthEvents().planned(planned.plan(), update.plan());
-        if (stages.actual().isEmpty()) {
+        features.tell(listener -> listener.onPlan(update));
+        healthEvents.planned(planned.plan(), update.plan());
+        if (localHaproxy.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.
-            stages.healthEvents().weighed(update.plan(), () -> BackendsReceivingTraffic.SILENT);
+            healthEvents.weighed(update.plan(), () -> BackendsReceivingTraffic.SILENT);
         }
         plans.publish(update);
         planned.set(update);
@@ -85,26 +119,21 @@ final class PlanLoop {
      * ended.
      */
     void giveWeightsBack() {
-        PlanToApply last = stages.planned().get().orElse(null);
+        PlanToApply last = latestPlan.get().orElse(null);
         if (last == null || !hasLowered) {
             return;
         }
-        Plan full = last.plan().atFullWeights(stages.planned().begin());
+        Plan full = last.plan().atFullWeights(latestPlan.begin());
         plans.publish(new PlanToApply(full, last.running(), last.undecided(), false, Instant.now(), System.nanoTime()));
         Deadline deadline = Deadline.after(FOR_THE_LAST_PLAN);
         while (!deadline.hasPassed()
-                && stages.haproxy()
+                && localHaproxy
+                        .stage()
                         .flatMap(HaproxySyncStage::lastPlan)
                         .filter(sent -> sent.sequence() < full.sequence())
                         .isPresent()) {
             LockSupport.parkNanos(5_000_000);
         }
-        stages.outputs()
-                .now(false)
-                .toCompletableFuture()
-                .completeOnTimeout(List.of(), FOR_THE_LAST_PLAN.toMillis(), TimeUnit.MILLISECONDS)
-                // The stage reports a failed rendering itself.
-                .exceptionally(_ -> List.of())
-                .join();
+        proxyFiles.render(false, FOR_THE_LAST_PLAN);
     }
 }

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.sidecar;
 
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelObservationMessage;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -12,16 +12,16 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class SentinelMessageForwarder {
-    private final Stages stages;
+    private final PrimaryTrackingStage primaryTracker;
 
-    SentinelMessageForwarder(Stages stages) {
-        this.stages = stages;
+    SentinelMessageForwarder(PrimaryTrackingStage primaryTracker) {
+        this.primaryTracker = primaryTracker;
     }
 
     // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
     @Incoming("sentinel-signals")
     @NonBlocking
     void heard(SentinelObservationMessage message) {
-        stages.primaries().observe(message);
+        primaryTracker.observe(message);
     }
 }

@@ -11,10 +11,15 @@ import jakarta.enterprise.event.Observes;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.report.api.ApiHttpServer;
 import org.bolabaden.outrider.report.api.agentcheck.AgentCheckServer;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.LibraryLogEventBridge;
+import org.bolabaden.outrider.support.observe.ThreadHealth;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 
 /** Starts the stages with Quarkus, and stops them with it. */
@@ -22,7 +27,13 @@ import org.bolabaden.outrider.support.systemd.SdNotifySender;
 class Sidecar {
     private final StageLifecycle lifecycle;
     private final PlanLoop planLoop;
-    private final Stages stages;
+    private final SystemdNotifier notifier;
+    private final RunningConfiguration configuration;
+    private final EventLog eventLog;
+    private final DrainManager drainManager;
+    private final PlannerThread planner;
+    private final LatestPlan latestPlan;
+    private final ThreadHealth threadHealth;
     private final Vertx httpVertx;
     private final Vertx vertx;
     private final MeterRegistry meters;
@@ -32,19 +43,34 @@ class Sidecar {
     private Optional<SdNotifySender> systemd = Optional.empty();
 
     Sidecar(
-            SidecarWiring wiring,
-            Stages stages,
+            StageLifecycle lifecycle,
+            PlanLoop planLoop,
+            StageMetrics metrics,
+            SystemdNotifier notifier,
+            RunningConfiguration configuration,
+            EventLog eventLog,
+            DrainManager drainManager,
+            PlannerThread planner,
+            LatestPlan latestPlan,
+            ThreadHealth threadHealth,
             Vertx httpVertx,
             @Identifier(BackgroundVertxProducer.NAME) Vertx vertx,
             MeterRegistry meters,
             ApiHttpServer apiServer) {
-        this.lifecycle = wiring.lifecycle();
-        this.planLoop = wiring.planLoop();
-        this.stages = stages;
+        this.lifecycle = lifecycle;
+        this.planLoop = planLoop;
+        this.notifier = notifier;
+        this.configuration = configuration;
+        this.eventLog = eventLog;
+        this.drainManager = drainManager;
+        this.planner = planner;
+        this.latestPlan = latestPlan;
+        this.threadHealth = threadHealth;
         this.httpVertx = httpVertx;
         this.vertx = vertx;
         this.meters = meters;
         this.apiServer = apiServer;
+        metrics.register();
     }
 
     void start(@Observes StartupEvent event) throws IOException {
@@ -54,13 +80,20 @@ class Sidecar {
         } catch (IOException | RuntimeException refused) {
             // Quarkus sends no shutdown event after a failed start, and takes its beans away from stages that still
             // run.
-            stages.planner().close();
+            planner.close();
             lifecycle.stop();
             throw refused;
         }
-        agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheckServer.start(vertx, listen, stages));
+        agentCheck = configuration
+                .settings()
+                .api()
+                .agentCheck()
+                .map(listen ->
+                        AgentCheckServer.start(vertx, listen, configuration, latestPlan, drainManager, eventLog));
         ThreadWatchdog threadWatchdog = new ThreadWatchdog(
-                stages, Map.of("vert.x-eventloop", httpVertx, BackgroundVertxProducer.EVENT_LOOP, vertx));
+                threadHealth,
+                eventLog,
+                Map.of("vert.x-eventloop", httpVertx, BackgroundVertxProducer.EVENT_LOOP, vertx));
         watchdog = Optional.of(threadWatchdog);
         Gauge.builder(
                         "outrider.threads.stuck",
@@ -68,7 +101,7 @@ class Sidecar {
                         now -> now.faults().size())
                 .description("Threads of this sidecar that are stuck.")
                 .register(meters);
-        systemd = SystemdNotifier.start(stages, threadWatchdog);
+        systemd = notifier.start(threadWatchdog);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -78,7 +111,7 @@ class Sidecar {
         watchdog.ifPresent(ThreadWatchdog::close);
         agentCheck.ifPresent(AgentCheckServer::close);
         apiServer.close();
-        stages.planner().close();
+        planner.close();
         planLoop.giveWeightsBack();
         lifecycle.stop();
         vertx.close();

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class SidecarLaunchInputs {
     private static final ScopedValue<SidecarLaunchInputs> CURRENT = ScopedValue.newInstance();
 
-    final ConfigurationDirectory directory;
-    final NodeSettings settings;
+    public final ConfigurationDirectory directory;
+    public final NodeSettings settings;
     final boolean force;
     final ReloadSignalHandler signals;
     final Function<RecordedEvent, String> logLine;

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.support.observe.EventLog;
  * @param vertx the event loop of the stages that decide
  * @param httpVertx Quarkus' event loop, which answers clients
  */
-record StageContext(
+public record StageContext(
         NodeSettings settings, Clock clock, EventLog events, MeterRegistry meters, Vertx vertx, Vertx httpVertx) {
-    Path stateDirectory() {
+    public Path stateDirectory() {
         return settings.stateDir();
     }
 }

@@ -1,80 +1,91 @@
 package org.bolabaden.outrider.sidecar;
 
+import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.report.notify.send.NotificationDispatcher;
-import org.bolabaden.outrider.report.otlp.BackgroundOtlpExporter;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.operate.ProxyFiles;
+import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.plan.Routing;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
 
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */
-final class StageLifecycle {
-    private final Supplier<Stages> stages;
-    private final NotificationDispatcher notifications;
-    private final List<Stage> all = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
-    private final AtomicReference<KnownNodes> judgedBy = new AtomicReference<>(KnownNodes.NONE);
+@Singleton
+public final class StageLifecycle {
+    /** The stages in the order in which they start. */
+    record Order(List<Stage> stages) {}
+
+    private final RunningConfiguration configuration;
+    private final EventLog eventLog;
+    private final RegistryReloader reloader;
+    private final Routing routing;
+    private final PlannerThread planner;
+    private final ProxyFiles proxyFiles;
+    private final Features features;
+    private final List<Stage> all;
+    // The stages that no configuration has needed yet, guarded by this object's lock.
+    private final Set<Stage> unstarted = Collections.newSetFromMap(new IdentityHashMap<>());
+    private volatile boolean stopping;
 
     // The configuration that the stages got last, guarded by this object's lock.
     private Optional<Configuration> followed = Optional.empty();
 
-    /** @param stages supplies the stages, which are made later because some of them call this object */
-    StageLifecycle(Supplier<Stages> stages, NotificationDispatcher notifications) {
-        this.stages = stages;
-        this.notifications = notifications;
-    }
-
-    /** Takes the stages in the order in which they start; call this before the start. */
-    void addAll(List<Stage> inOrder) {
-        all.addAll(inOrder);
-    }
-
-    private Stages stages() {
-        return stages.get();
+    StageLifecycle(
+            Order order,
+            Features features,
+            RunningConfiguration configuration,
+            EventLog eventLog,
+            RegistryReloader reloader,
+            Routing routing,
+            PlannerThread planner,
+            ProxyFiles proxyFiles) {
+        this.all = List.copyOf(order.stages);
+        this.features = features;
+        this.configuration = configuration;
+        this.eventLog = eventLog;
+        this.reloader = reloader;
+        this.routing = routing;
+        this.planner = planner;
+        this.proxyFiles = proxyFiles;
+        unstarted.addAll(all);
     }
 
     /** Starts the stages, and has the first plan made. */
     synchronized void start() {
-        stages().events().witness(_ -> all.forEach(Stage::endRest));
-        stages().planner().start();
-        Configuration running = stages().running();
+        eventLog.witness(_ -> all.forEach(Stage::endRest));
+        planner.start();
+        Configuration running = configuration.get();
         followed = Optional.of(running);
-        all.forEach(stage -> {
-            stage.start();
-            stage.configure(running);
-        });
-        stages().planner().replan();
+        all.forEach(stage -> configure(stage, running));
+        planner.replan();
         MissingExecutableCheck.of(
                         running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
-                .forEach(line ->
-                        stages().events().emit(Event.warn("program_missing").reason(line)));
-        stages().events()
-                .emit(Event.info("started")
-                        .reason("version " + running.registry().version() + " ("
-                                + running.registry().services().size() + " services), configuration loaded"));
+                .forEach(line -> eventLog.emit(Event.warn("program_missing").reason(line)));
+        eventLog.emit(Event.info("started")
+                .reason("version " + running.registry().version() + " ("
+                        + running.registry().services().size() + " services), configuration loaded"));
     }
 
     /** Stops the stages. The proxies keep their last state. */
     void stop() {
-        stages().events().emit(Event.info("stopping").reason("the proxies keep their last state"));
+        eventLog.emit(Event.info("stopping").reason("the proxies keep their last state"));
+        stopping = true;
         all.reversed().forEach(Stage::close);
-        notifications.close();
-        stages().otlp().ifPresent(BackgroundOtlpExporter::close);
-        stages().events().close();
+        eventLog.close();
     }
 
     /**
@@ -83,12 +94,12 @@ final class StageLifecycle {
      * @param force accepts the files even if they remove most of the running services
      * @return whether the configuration has changed
      */
-    synchronized boolean reload(boolean force) {
-        boolean changed = stages().registry().reload(force).isPresent();
+    public synchronized boolean reload(boolean force) {
+        boolean changed = reloader.reload(force).isPresent();
         if (changed) {
-            stages().discovery().decideNow();
+            routing.decideNow();
             follow();
-            notifications.configure(stages().running());
+            features.tell(listener -> listener.onReloaded(configuration.get()));
         }
         return changed;
     }
@@ -99,7 +110,7 @@ final class StageLifecycle {
      * @param adopt takes over the servers in use, which the next plan must know
      */
     synchronized void followHaproxy(Runnable adopt) {
-        stages().discovery().decideNow();
+        routing.decideNow();
         configure();
         adopt.run();
         follow();
@@ -109,64 +120,48 @@ final class StageLifecycle {
      * Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether
      * to force the load.
      */
-    synchronized void reloadAfter(BooleanSupplier write) {
+    public synchronized void reloadAfter(BooleanSupplier write) {
         reload(write.getAsBoolean());
     }
 
     /**
      * Gives the stages the running configuration if it has changed, and has a plan made of the last routing decision.
      */
-    synchronized void follow() {
+    public synchronized void follow() {
         configure();
-        stages().planner().replan();
-        stages().certificateOrders().changed();
+        planner.replan();
+        features.tell(CoreListener::onRouted);
     }
 
     private void configure() {
-        Configuration running = stages().running();
-        if (!followed.equals(Optional.of(running))) {
+        Configuration running = configuration.get();
+        if (!stopping && !followed.equals(Optional.of(running))) {
             followed = Optional.of(running);
-            all.forEach(stage -> stage.configure(running));
+            all.forEach(stage -> configure(stage, running));
             all.forEach(Stage::endRest);
-            stages().peers().publishSoon();
+            features.tell(CoreListener::onConfigured);
         }
+    }
+
+    private void configure(Stage stage, Configuration running) {
+        if (stage.isNeeded(running) && unstarted.remove(stage)) {
+            stage.start();
+        }
+        stage.configure(running);
     }
 
     /** Reacts to a change of a file that the configuration or a template has. */
     void onFilesChanged() {
-        stages().distribution().reconsider();
-        stages().replication().reconsider();
+        features.tell(CoreListener::onFilesChanged);
         if (!reload(false)) {
             // A template may have changed. A new configuration needs no hint, since its plan has the files rendered.
-            stages().outputs().renderSoon();
-        }
-    }
-
-    /** Reacts to what the peers have told of the fleet's members. */
-    void followMembership() {
-        boolean removed = stages().peers().membership().isRemoved();
-        if (plannedAsRemoved.getAndSet(removed) != removed) {
-            stages().planner().replan();
-        }
-        reconsiderHold();
-    }
-
-    /**
-     * Judges held files again if more is known of the nodes, as when one of them has got the address that the files
-     * give it.
-     */
-    private void reconsiderHold() {
-        if (stages().registry().isHeld()) {
-            KnownNodes known = stages().peers().membership().known();
-            if (!known.equals(judgedBy.getAndSet(known))) {
-                reload(false);
-            }
+            proxyFiles.renderSoon();
         }
     }
 
     /** Returns the faults that the stages report as a {@link DiagnosticsProvider}. */
     List<Cause> causes(Instant now) {
-        return Stream.concat(all.stream(), Stream.of(notifications))
+        return all.stream()
                 .flatMap(stage ->
                         stage instanceof DiagnosticsProvider source ? source.causes(now).stream() : Stream.empty())
                 .toList();
@@ -174,7 +169,6 @@ final class StageLifecycle {
 
     /** Returns the heartbeat of each thread of the stages. */
     Stream<ThreadHeartbeat> heartbeats() {
-        return Stream.concat(
-                Stream.of(stages().planner().heartbeat()), all.stream().flatMap(Stage::heartbeats));
+        return Stream.concat(Stream.of(planner.heartbeat()), all.stream().flatMap(Stage::heartbeats));
     }
 }

@@ -1,62 +1,91 @@
 package org.bolabaden.outrider.sidecar;
 
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.ThreadHealth;
 import org.bolabaden.outrider.support.systemd.SdNotifySender;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Reports this sidecar's readiness, health and status to systemd, if it runs as a systemd service. */
-final class SystemdNotifier implements SdNotifySender.Service {
+@Singleton
+final class SystemdNotifier {
     // Readiness waits at most this long for the first checks of backends that do not answer.
     private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
 
-    private final Stages stages;
-    private final ThreadWatchdog watchdog;
-    private final Deadline firstChecks = Deadline.after(FIRST_CHECKS);
+    private final EventLog eventLog;
+    private final RunningConfiguration configuration;
+    private final HealthTracker healthTracker;
+    private final LatestPlan latestPlan;
+    private final LocalHaproxy localHaproxy;
+    private final ThreadHealth threadHealth;
 
-    private SystemdNotifier(Stages stages, ThreadWatchdog watchdog) {
-        this.stages = stages;
-        this.watchdog = watchdog;
+    SystemdNotifier(
+            RunningConfiguration configuration,
+            HealthTracker healthTracker,
+            LatestPlan latestPlan,
+            LocalHaproxy localHaproxy,
+            ThreadHealth threadHealth,
+            EventLog eventLog) {
+        this.eventLog = eventLog;
+        this.configuration = configuration;
+        this.healthTracker = healthTracker;
+        this.latestPlan = latestPlan;
+        this.localHaproxy = localHaproxy;
+        this.threadHealth = threadHealth;
     }
 
-    static Optional<SdNotifySender> start(Stages stages, ThreadWatchdog watchdog) {
+    /** Starts to report; empty unless systemd asks for it. */
+    Optional<SdNotifySender> start(ThreadWatchdog watchdog) {
         return SdNotifySender.start(
                 System.getenv(),
-                new SystemdNotifier(stages, watchdog),
-                fault ->
-                        stages.events().emit(Event.warn("systemd_notify_failed").reason(fault)));
+                new Running(watchdog),
+                fault -> eventLog.emit(Event.warn("systemd_notify_failed").reason(fault)));
     }
 
-    @Override
-    public boolean begun() {
-        boolean waiting = !firstChecks.hasPassed();
-        return stages.checkDeduplicator().isChecking()
-                && stages.planned()
-                        .get()
-                        .filter(plan -> !waiting || !plan.undecided())
-                        .isPresent();
-    }
+    private final class Running implements SdNotifySender.Service {
+        private final ThreadWatchdog watchdog;
+        private final Deadline firstChecks = Deadline.after(FIRST_CHECKS);
 
-    @Override
-    public Optional<String> fault() {
-        return watchdog.faults().entrySet().stream()
-                .findFirst()
-                .map(entry -> "thread " + entry.getKey() + " " + entry.getValue());
-    }
+        Running(ThreadWatchdog watchdog) {
+            this.watchdog = watchdog;
+        }
 
-    @Override
-    public String status() {
-        Map<?, BackendHealth> health = stages.health().snapshot();
-        long up = health.values().stream()
-                .filter(backend -> backend.verdict().up())
-                .count();
-        String haproxy = stages.settings().haproxy().socket().isEmpty()
-                ? ""
-                : stages.actual().isPresent() ? ", HAProxy answers" : ", HAProxy does not answer";
-        return up + " of " + health.size() + " backends up" + haproxy;
+        @Override
+        public boolean begun() {
+            boolean waiting = !firstChecks.hasPassed();
+            return threadHealth.isChecking()
+                    && latestPlan
+                            .get()
+                            .filter(plan -> !waiting || !plan.undecided())
+                            .isPresent();
+        }
+
+        @Override
+        public Optional<String> fault() {
+            return watchdog.faults().entrySet().stream()
+                    .findFirst()
+                    .map(entry -> "thread " + entry.getKey() + " " + entry.getValue());
+        }
+
+        @Override
+        public String status() {
+            Map<?, BackendHealth> health = healthTracker.snapshot();
+            long up = health.values().stream()
+                    .filter(backend -> backend.verdict().up())
+                    .count();
+            String haproxy = configuration.settings().haproxy().socket().isEmpty()
+                    ? ""
+                    : localHaproxy.actual().isPresent() ? ", HAProxy answers" : ", HAProxy does not answer";
+            return up + " of " + health.size() + " backends up" + haproxy;
+        }
     }
 }

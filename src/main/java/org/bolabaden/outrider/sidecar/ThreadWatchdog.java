@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ThreadHealth;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -25,7 +27,8 @@ final class ThreadWatchdog implements AutoCloseable {
     private static final Duration MAX_ITERATION = Duration.ofSeconds(10);
     private static final String PROBE_LOOP = "probe";
 
-    private final Stages stages;
+    private final ThreadHealth threads;
+    private final EventSink events;
     private final List<EventLoop> loops;
     private final PeriodicWorker worker;
     private final FaultTracker<String> reported = new FaultTracker<>();
@@ -45,6 +48,8 @@ final class ThreadWatchdog implements AutoCloseable {
         EventLoop(String name, Vertx vertx) {
             this.name = name;
             this.vertx = vertx;
+            // This watchdog takes the place of Vert.x' own check.
+            VertxLoops.stopCheckingThreads(vertx);
         }
 
         boolean isResponsive() {
@@ -65,8 +70,9 @@ final class ThreadWatchdog implements AutoCloseable {
      *
      * @param loops the event loops, each by the name under which it is reported when stuck
      */
-    ThreadWatchdog(Stages stages, Map<String, Vertx> loops) {
-        this.stages = stages;
+    ThreadWatchdog(ThreadHealth threads, EventSink events, Map<String, Vertx> loops) {
+        this.threads = threads;
+        this.events = events;
         this.loops = loops.entrySet().stream()
                 .map(loop -> new EventLoop(loop.getKey(), loop.getValue()))
                 .toList();
@@ -76,8 +82,7 @@ final class ThreadWatchdog implements AutoCloseable {
                 INTERVAL,
                 Duration.ZERO,
                 this::check,
-                fault -> stages.events()
-                        .emit(Event.warn("internal_fault").reason("thread watchdog has failed: " + fault)));
+                fault -> events.emit(Event.warn("internal_fault").reason("thread watchdog has failed: " + fault)));
         worker.start();
     }
 
@@ -90,8 +95,8 @@ final class ThreadWatchdog implements AutoCloseable {
     }
 
     private Duration check() {
-        Map<String, String> found = new TreeMap<>(stages.faults());
-        if (!stages.checkDeduplicator().isChecking()) {
+        Map<String, String> found = new TreeMap<>(threads.faults());
+        if (!threads.isChecking()) {
             found.put(PROBE_LOOP, "has made no progress for a while");
         }
         for (EventLoop loop : loops) {
@@ -113,10 +118,10 @@ final class ThreadWatchdog implements AutoCloseable {
     private void reportChanges(Map<String, String> now) {
         FaultTracker.Changes<String> changes = reported.update(now.keySet());
         for (String name : changes.begun()) {
-            stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
+            events.emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
         }
         for (String name : changes.ended()) {
-            stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is running again"));
+            events.emit(Event.info("thread_unstuck").reason("thread " + name + " is running again"));
         }
     }
 

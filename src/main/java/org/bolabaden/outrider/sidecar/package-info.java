@@ -1,6 +1,6 @@
 /**
- * Wires {@code outrider run}: it creates the stages, connects them to each other, and offers them to the operator's
- * requests. It decides nothing itself.
+ * Wires the core of {@code outrider run}: it creates the stages, connects them to each other, and offers the places where
+ * features plug in. It decides nothing itself.
  */
 @NullMarked
 package org.bolabaden.outrider.sidecar;

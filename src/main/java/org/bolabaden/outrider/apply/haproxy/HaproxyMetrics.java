@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
-import org.bolabaden.outrider.apply.render.ReloadStrategy;
 
 /**
  * The reconcile loop's metrics for Prometheus: {@code outrider_haproxy_up},
@@ -79,17 +78,6 @@ public final class HaproxyMetrics implements ReconcileMetricsListener {
         return Counter.builder(name).description(description).tags(tags).register(registry);
     }
 
-    /** Counts a reload as a success or failure. A reload that was skipped or cut short is not counted. */
-    public void reloaded(ReloadStrategy.Outcome outcome) {
-        switch (outcome) {
-            case ReloadStrategy.Outcome.Live live when live.doubt().isPresent() -> notReloaded.increment();
-            case ReloadStrategy.Outcome.Live live -> reloaded.increment();
-            case ReloadStrategy.Outcome.Failed failed -> notReloaded.increment();
-            case ReloadStrategy.Outcome.Idle idle -> {}
-            case ReloadStrategy.Outcome.Cut cut -> {}
-        }
-    }
-
     /** Counts a sign in HAProxy's counters that triggered a check of a backend. */
     public void suspected(PassiveCheckSignal signal) {
         Objects.requireNonNull(suspicions.get(signal)).increment();
@@ -124,5 +112,10 @@ public final class HaproxyMetrics implements ReconcileMetricsListener {
         if (commands > 0 && up.get()) {
             applied.record(sinceCause);
         }
+    }
+
+    /** Counts a reload, by whether it is proven that HAProxy runs the new file. */
+    public void reloaded(boolean proven) {
+        (proven ? reloaded : notReloaded).increment();
     }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
@@ -36,7 +37,7 @@ import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * The one writer of the files that lie beside the outputs. It has a thread of its own, so that no passthrough
- * name waits for HAProxy's reload.
+ * name waits for HAProxy's reload. That thread starts when there is a file to keep.
  *
  * <p>The plan's files are level-triggered: they are compared with each new plan, and every few seconds. The other files
  * are handed over by the stage that knows them, which waits for the result. They come by no plan, because the router to
@@ -68,7 +69,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
         void write() throws IOException;
     }
 
-    /** Creates the writer; {@link #start()} begins the work. */
+    /** Creates the writer. */
     public ProxyFileWriter(EventSink events) {
         // Report only the exception's class and location, because a message could quote a key.
         this.worker = new PeriodicWorker(
@@ -85,9 +86,19 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
                                         .orElse("an unknown place"))));
     }
 
+    /** An earlier process may have left the file that says that this node is drained. */
+    @Override
+    public boolean isNeeded(Configuration running) {
+        return Files.exists(PlannedProxyFiles.DrainFlag.in(running.settings().stateDir()));
+    }
+
     /** Takes the files of a new plan. Never blocks. */
     public synchronized void follow(long plan, PlannedProxyFiles files) {
-        boolean same = Objects.equals(files, desired.files()) && Objects.equals(files, written);
+        if (!files.isEmpty()) {
+            worker.start();
+        }
+        boolean same =
+                !worker.isStarted() || (Objects.equals(files, desired.files()) && Objects.equals(files, written));
         desired = new Desired(plan, files);
         if (same) {
             writtenPlan = plan;
@@ -221,6 +232,7 @@ public final class ProxyFileWriter implements Stage, DiagnosticsProvider, Router
             return true;
         });
         submitted.add(task);
+        worker.start();
         if (closed) {
             task.cancel(false);
         }

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
 import org.bolabaden.outrider.apply.render.model.RouterPlanner;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -152,12 +153,21 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
     }
 
     @Override
+    public boolean isNeeded(Configuration running) {
+        return !running.settings().templates().isEmpty();
+    }
+
+    @Override
     public void start() {
         worker.start();
     }
 
     /** Sets the inputs for the next rendering. Never blocks. */
     public void submit(Input next) {
+        if (!worker.isStarted() && next.settings().templates().isEmpty() && !next.undecided()) {
+            // No file will bring HAProxy what this plan has.
+            delivered.accept(next.plan().sequence());
+        }
         locked(() -> {
             long now = System.nanoTime();
             boolean configured =
@@ -186,6 +196,9 @@ public final class OutputUpdateLoop implements Stage, DiagnosticsProvider {
      * @param force true to overwrite files that a user has edited
      */
     public CompletionStage<List<OutputStatus>> now(boolean force) {
+        if (!worker.isStarted()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
         CompletableFuture<List<OutputStatus>> done = new CompletableFuture<>();
         locked(() -> {
             forced |= force;

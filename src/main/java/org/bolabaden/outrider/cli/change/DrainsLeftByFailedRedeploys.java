@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 
 /**
  * The drains that failed or interrupted redeployments have left on this node. They outlast a container that has
@@ -20,7 +20,7 @@ record DrainsLeftByFailedRedeploys(List<DrainsJson.Drain> all) {
                 .filter(drain ->
                         (drain.kind().equals("backend") || drain.closes().isPresent())
                                 && drain.by().equals(self.value()))
-                .filter(drain -> drain.reason().equals(Optional.of(RedeployAlertSuppression.REDEPLOY))
+                .filter(drain -> drain.reason().equals(Optional.of(DrainRequest.REDEPLOY))
                         || redeployOf(drain).isPresent())
                 .toList());
     }

@@ -11,10 +11,10 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.features.redeploy.RedeploysResource;
+import org.bolabaden.outrider.features.traefik.LocalCopies;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
 import org.bolabaden.outrider.health.drain.SiteHold;
-import org.bolabaden.outrider.report.api.RedeploysResource;
-import org.bolabaden.outrider.report.stages.LocalCopies;
 
 /**
  * Holds and releases the requests of a redeploy's sites that have no other copy, and tells the operator what became of

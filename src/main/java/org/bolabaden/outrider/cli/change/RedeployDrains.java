@@ -18,10 +18,10 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.ProgressSpinner;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.FailedRelease;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** The drains of one redeployment: those of the copies that other nodes stand in for, and those that keep a failed release out. */
@@ -79,9 +79,7 @@ final class RedeployDrains {
         try {
             JsonNode answer = sidecar.put(
                     path(backend),
-                    because(RedeployAlertSuppression.REDEPLOY)
-                            .put("for", MAX_DRAIN)
-                            .put("move_primary", true));
+                    because(DrainRequest.REDEPLOY).put("for", MAX_DRAIN).put("move_primary", true));
             drained.add(backend);
             DrainText.warn(terminal, ApiJsonMapper.read(answer, Drain.class));
         } catch (SidecarClient.RefusedException refused) {

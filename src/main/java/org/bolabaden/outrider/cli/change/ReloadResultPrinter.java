@@ -14,6 +14,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.features.outputs.OutputsFeature;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.api.json.StatusJson.Output;
 import org.bolabaden.outrider.report.api.json.StatusJson.RegistryStatus;
@@ -53,8 +54,8 @@ record ReloadResultPrinter(Terminal terminal, boolean json, boolean registry) {
     /** Prints the outputs that the command writes itself, and returns the exit code. */
     int print(OfflinePlan.Delivery delivery) throws IOException {
         return print(
-                new Round(Optional.empty(), StatusJson.outputs(delivery.first())),
-                () -> new Round(Optional.empty(), StatusJson.outputs(delivery.next())));
+                new Round(Optional.empty(), OutputsFeature.json(delivery.first())),
+                () -> new Round(Optional.empty(), OutputsFeature.json(delivery.next())));
     }
 
     /** Prints the result of a reload by the sidecar, and returns the exit code. */

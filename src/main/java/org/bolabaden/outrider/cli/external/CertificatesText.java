@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.CertificatesJson;
+import org.bolabaden.outrider.features.certificates.CertificatesJson;
 
 /** Prints the list of certificates as text. */
 record CertificatesText(Terminal terminal, Instant now) {

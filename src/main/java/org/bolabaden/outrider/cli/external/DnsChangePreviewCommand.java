@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.features.dns.DnsStatusJson;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.report.api.json.DnsJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider dns plan} shows which records of the zone would be changed now, and why. */
@@ -45,7 +45,7 @@ final class DnsChangePreviewCommand extends JsonOutputBaseCommand {
                         dns, settings.node().value(), drained, () -> deadEdge, System.getenv(), vertx.vertx());
             }
         });
-        return tell(DnsJson.dns(status), status.isRight(), terminal -> print(terminal, settings, status));
+        return tell(DnsStatusJson.dns(status), status.isRight(), terminal -> print(terminal, settings, status));
     }
 
     /** Returns whether this node is drained now. Unreadable files count as not drained. */

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.features.peers.PeerJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.api.json.PeerJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.text;
 
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.json.NameJson;
+import org.bolabaden.outrider.features.frontdoor.NameJson;
 import org.bolabaden.outrider.report.overview.StepResult;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 

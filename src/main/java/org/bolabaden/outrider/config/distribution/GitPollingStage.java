@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher.SettleTime;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -33,6 +34,7 @@ public final class GitPollingStage implements Stage {
     static final Duration MAX_FETCH = Duration.ofSeconds(20);
 
     private static final Duration SLICE = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_SEARCHES = Duration.ofSeconds(2);
     // The thread counts as stuck if one round takes longer. A fetch runs up to twenty git commands of up to ten minutes
     // each.
     private static final Duration MAX_ITERATION = Duration.ofHours(4);
@@ -51,6 +53,7 @@ public final class GitPollingStage implements Stage {
     private volatile Optional<FetchException> error = Optional.empty();
     private volatile Optional<Instant> lastSuccess;
     private volatile Set<Path> conflicts = Set.of();
+    private Deadline nextSearch = Deadline.now();
     // When the last fetch began. Only the stage's thread uses this field.
     private Optional<Deadline> lastFetch = Optional.empty();
 
@@ -106,11 +109,10 @@ public final class GitPollingStage implements Stage {
         }
     }
 
-    /** Starts the thread, which fetches at once. */
+    /** Starts the thread if a method of distribution is configured. It fetches at once. */
     @Override
     public void start() {
-        coalescer.request();
-        worker.start();
+        requestFetch();
     }
 
     @Override
@@ -186,6 +188,9 @@ public final class GitPollingStage implements Stage {
 
     private long requestFetch() {
         long round = coalescer.request();
+        if (settings.method() != DistributionSettings.NONE.method()) {
+            worker.start();
+        }
         worker.wake();
         return round;
     }
@@ -266,7 +271,12 @@ public final class GitPollingStage implements Stage {
         error = Optional.of(failure);
     }
 
-    private void checkConflicts() {
+    /** Looks for conflict copies beside the files, unless it has done so in the last few seconds. */
+    public synchronized void checkConflicts() {
+        if (!nextSearch.hasPassed()) {
+            return;
+        }
+        nextSearch = Deadline.after(BETWEEN_SEARCHES);
         Set<Path> now = directory.conflicts();
         if (!now.equals(conflicts)) {
             events.emit(

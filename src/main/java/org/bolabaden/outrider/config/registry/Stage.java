@@ -12,12 +12,20 @@ public interface Stage extends AutoCloseable {
         return List.of();
     }
 
-    /** Starts the stage. It is called once, and the configuration follows through {@link #configure}. */
+    /**
+     * Returns true if the stage has work under this configuration. One that has none is not started, so it has no thread,
+     * timer or file watch. It is still configured, and closed.
+     */
+    default boolean isNeeded(Configuration running) {
+        return true;
+    }
+
+    /** Starts the stage. It is called once, right before {@link #configure} gets the first configuration that needs it. */
     default void start() {
         workers().forEach(PeriodicWorker::start);
     }
 
-    /** Gives the stage the configuration in force, right after the start and after each change. Calls never overlap. */
+    /** Gives the stage the configuration in force, at the start and after each change. Calls never overlap. */
     default void configure(Configuration running) {}
 
     /**

@@ -30,7 +30,6 @@ import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
-import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiter;
@@ -54,8 +53,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final RoutingDecisionLoop discovery;
     private final Supplier<ProbeEngine> engine;
     private final HealthTracker health;
-    private final ProbeListener listener;
-    private final ProbeMetrics metrics;
+
     private final Supplier<Map<NodeName, RouteHealthReport>> peers;
     private final Runnable publisher;
     private final TraefikReachabilityMonitor reachability;
@@ -68,6 +66,9 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     private final UnreadyCopyFilter unreadyFilter;
     private final ContainerProbeDecider decider;
+    // No result comes before the listener is set.
+    private volatile ProbeListener listener =
+            (backend, _) -> backend.check().schedule().interval();
     private List<DiscoveredBackend> copies = List.of();
     private @Nullable ExpeditedHealthCheckScheduler scheduler;
     private Map<BackendId, DiscoveredBackend> backendsById = Map.of();
@@ -76,8 +77,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      * Creates the filter, which watches no discovered container yet.
      *
      * @param engine supplies the engine whose listener this is, from the first configuration on
-     * @param listener receives the backends' check results, both real and inferred
-     * @param metrics counts the checks that were really made
+     *
      * @param peers for each other node, the routes whose containers it reports as healthy
      * @param publisher is run when the routes that this node reports as healthy have changed
      */
@@ -85,16 +85,13 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             RoutingDecisionLoop discovery,
             Supplier<ProbeEngine> engine,
             HealthTracker health,
-            ProbeListener listener,
-            ProbeMetrics metrics,
             Supplier<Map<NodeName, RouteHealthReport>> peers,
             Runnable publisher) {
         this.discovery = discovery;
         this.reachability = discovery.links().reachability();
         this.engine = engine;
         this.health = health;
-        this.listener = listener;
-        this.metrics = metrics;
+
         this.peers = peers;
         this.publisher = publisher;
         this.decider = new ContainerProbeDecider(reachability, portStates, health);
@@ -103,6 +100,11 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
                         .isPresent(),
                 portStates::streaks);
+    }
+
+    /** Sets who receives the backends' check results, both real and inferred. */
+    public void handOnTo(ProbeListener next) {
+        listener = next;
     }
 
     /**
@@ -254,7 +256,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Duration onResult(Backend backend, ProbeResult result) {
-        metrics.onResult(backend, result);
+
         if (TraefikReachabilityMonitor.owns(backend)) {
             return reachability.onResult(backend, result);
         }
@@ -381,11 +383,6 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     private ExpeditedHealthCheckScheduler scheduler() {
         return Objects.requireNonNull(scheduler);
-    }
-
-    @Override
-    public void onStart(Backend backend, long lateNanos) {
-        metrics.onStart(lateNanos);
     }
 
     @Override

@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**
  * Decides which copies on other nodes this node gives only to private clients. Pure.
@@ -23,13 +23,6 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  */
 public record FleetExposure(
         NodeName self, Map<NodeName, NodeExposure> byNode, List<String> nodeAddresses, boolean hasPeers) {
-    // RFC 8375, and RFC 6762 with its appendix G.
-    private static final Pattern PRIVATE_NAME =
-            Pattern.compile("(?i)(.+[.])?home[.]arpa|.+[.](internal|local|localdomain|lan|home|corp|intranet|private)");
-
-    public static boolean isPrivateName(String host) {
-        return PRIVATE_NAME.matcher(host).matches();
-    }
 
     public boolean isPublic(NodeName node) {
         return of(node).filter(NodeExposure::isPublic).isPresent();
@@ -46,7 +39,7 @@ public record FleetExposure(
     /** Returns true if only private clients of this node may reach the owner's copy of the host. */
     public boolean withholds(NodeName owner, String host) {
         return !owner.equals(self)
-                && ((isPrivateName(host) && hasPeers)
+                && ((PrivateNames.isPrivateName(host) && hasPeers)
                         || (isPublic(self)
                                 && of(owner)
                                         .filter(its -> its.keepsPrivate(host))

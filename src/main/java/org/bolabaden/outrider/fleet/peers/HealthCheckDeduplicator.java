@@ -27,9 +27,6 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
     // same instant.
     private static final Duration SPREAD_PER_NODE = Duration.ofMillis(2);
 
-    // The probe loop iterates at least once a second. Ten seconds without an iteration mean a hang, not a busy machine.
-    private static final Duration HUNG = Duration.ofSeconds(10);
-
     private final Vertx vertx;
     private final HealthTracker health;
     private final ProbeEngine engine;
@@ -104,7 +101,7 @@ public final class HealthCheckDeduplicator implements ReducedCheckFrequencyPolic
 
     /** Returns true if this node's probe loop is running. A node whose loop hangs must publish no report. */
     public boolean isChecking() {
-        return engine.statistics().sinceLastIteration().compareTo(HUNG) < 0;
+        return engine.statistics().isChecking();
     }
 
     /** Returns the form of this node's report that is published in the store. */

@@ -47,6 +47,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+import org.bolabaden.outrider.support.http.PeerRoutes;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -95,7 +96,7 @@ public record NodeReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DrainJson> drainCopies)
         implements JsonRecord {
     /** The path at which peers poll the report. */
-    public static final String PATH = "/api/v1/local";
+    public static final String PATH = PeerRoutes.REPORT;
 
     // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MAX = 20_000;

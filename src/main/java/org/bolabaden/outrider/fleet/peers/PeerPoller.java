@@ -25,6 +25,7 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Reply;
 import org.bolabaden.outrider.fleet.peers.auth.PeerAuthHandshake.Step;
 import org.bolabaden.outrider.fleet.peers.auth.PeerRequestNonces;
 import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
+import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;

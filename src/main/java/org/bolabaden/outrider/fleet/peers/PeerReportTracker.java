@@ -29,10 +29,10 @@ import org.bolabaden.outrider.fleet.peers.auth.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
@@ -48,7 +48,7 @@ import org.bolabaden.outrider.support.tls.TlsFileReloadEvents;
  * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
  * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
-public final class PeerReportTracker implements Stage, DiagnosticsProvider, FailedWriteRetrier {
+public final class PeerReportTracker implements Stage, DiagnosticsProvider {
     private static final long ITERATION_MILLIS = 2_000;
     // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth iteration.
     private static final int ITERATIONS_PER_ADDRESS_READ = 15;
@@ -79,7 +79,7 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     // load its files.
     private final AtomicLong iterationsWithdrawn = new AtomicLong();
     private final FailureReportingStateWriter stateWriter;
-    private Optional<Long> timer = Optional.empty();
+    private volatile Optional<Long> timer = Optional.empty();
     private volatile boolean started;
     // The peers as the other stages know them. Guarded by changing.
     private Peers told = Peers.NONE;
@@ -169,6 +169,13 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
     @Override
     public void start() {
         started = true;
+    }
+
+    /** A node that has never had to do with another one has no timer. */
+    private synchronized void keepIterating() {
+        if (timer.isPresent() || !started) {
+            return;
+        }
         timer = Optional.of(vertx.setPeriodic(
                 TimerCoalescer.millisToNext(Duration.ofMillis(ITERATION_MILLIS)),
                 ITERATION_MILLIS,
@@ -181,6 +188,9 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
             membership.readAddresses();
         }
         membership.tidy();
+        if (stateWriter.isBehind()) {
+            keep();
+        }
         iterationsWithdrawn.set(membership.isRemoved() && !passesOn() ? iterationsWithdrawn.get() + 1 : 0);
         listeners.registry().run();
         return peers.all().isEmpty() && disagreements.equals(PeerDisagreements.NONE)
@@ -198,6 +208,12 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         } catch (IOException unreadable) {
             return true;
         }
+    }
+
+    /** Judges a node that asks for this one's report, and remembers its call for a while. */
+    public PeerAdmission admit(PeerRequestSender sender) {
+        keepIterating();
+        return membership.admit(sender);
     }
 
     /** Returns who is in the fleet. */
@@ -243,6 +259,13 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
         membership.configure(running);
         ask(running);
         settings = Optional.of(running.settings());
+        if (!running.registry().nodes().isEmpty()
+                || !peers.all().isEmpty()
+                || !savedExposures.isEmpty()
+                || membership.isRemoved()
+                || running.settings().peers().store().isPresent()) {
+            keepIterating();
+        }
         store.follow(
                 running, PeerList.of(running.settings(), running.registry()).keySet());
     }
@@ -382,18 +405,6 @@ public final class PeerReportTracker implements Stage, DiagnosticsProvider, Fail
 
     private void keep() {
         reportsWriter.submit(() -> stateWriter.write(() -> file.write(peers)));
-    }
-
-    @Override
-    public boolean hasFailedWrite() {
-        return stateWriter.isBehind();
-    }
-
-    @Override
-    public void retryFailedWrite() {
-        if (stateWriter.isBehind()) {
-            keep();
-        }
     }
 
     /** The peers, as they are seen from here. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -11,6 +12,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
@@ -74,6 +76,29 @@ public record PlannedRouting(
                         .filter(copy -> copy.status() == BackendVerdict.Status.UP || copy.drained())
                         .count()));
         return healthy;
+    }
+
+    @Override
+    public Stream<GoneCopy> goneCopies() {
+        return gone.all().stream()
+                .filter(copy -> !copy.isEnded())
+                .map(copy -> new GoneCopy(copy.service(), copy.node()));
+    }
+
+    /** A name under {@code tls.domains} asks only for a certificate. */
+    @Override
+    public Stream<LabelledHost> labelledHosts() {
+        return names.rows().stream()
+                .filter(row -> row.node().isPresent()
+                        && row.source() != RequestedName.Source.TLS_DOMAINS
+                        && !row.host().isEmpty())
+                .map(row -> new LabelledHost(
+                        row.host(), row.node().orElseThrow(), row.refusal().isPresent()));
+    }
+
+    @Override
+    public Plan expected(Plan plan) {
+        return ExpectedServicesCalculator.of(plan);
     }
 
     /** Returns a copy with these passthrough names. */

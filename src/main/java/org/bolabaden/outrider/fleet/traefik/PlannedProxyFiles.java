@@ -27,7 +27,11 @@ public record PlannedProxyFiles(
     public record CaCopy(Path file, String pem) {}
 
     /** The file that exists while this node is drained. keepalived follows it, also while Outrider is stopped. */
-    public record DrainFlag(Path file, boolean drained) {}
+    public record DrainFlag(Path file, boolean drained) {
+        public static Path in(Path stateDirectory) {
+            return stateDirectory.resolve("drained");
+        }
+    }
 
     /** Creates the files of a routing decision, which knows no drains. */
     public PlannedProxyFiles(
@@ -40,7 +44,14 @@ public record PlannedProxyFiles(
     /** Returns these files with the one in the state directory that says whether this node is drained. */
     public PlannedProxyFiles withDrain(Path stateDirectory, boolean drained) {
         return new PlannedProxyFiles(
-                outputs, routers, caCopy, Optional.of(new DrainFlag(stateDirectory.resolve("drained"), drained)));
+                outputs, routers, caCopy, Optional.of(new DrainFlag(DrainFlag.in(stateDirectory), drained)));
+    }
+
+    /** Returns true if no file is wanted, and no router can lie beside an output. */
+    public boolean isEmpty() {
+        return outputs.isEmpty()
+                && caCopy.isEmpty()
+                && drain.filter(DrainFlag::drained).isEmpty();
     }
 
     /** Prints the routers, in the order in which their files are written. */

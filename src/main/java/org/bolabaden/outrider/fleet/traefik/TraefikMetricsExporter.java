@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikServiceCounters.OfService;
@@ -103,6 +104,11 @@ public final class TraefikMetricsExporter implements MetricsWriter.Source, Stage
                 STOP_TIMEOUT,
                 this::iterate,
                 bug -> events.emit(Event.warn("internal_fault").reason("Traefik's metrics: " + bug)));
+    }
+
+    @Override
+    public boolean isNeeded(Configuration running) {
+        return running.settings().traefik().metrics().isPresent();
     }
 
     @Override

@@ -178,6 +178,19 @@ public final class TraefikPoller implements Stage {
     }
 
     @Override
+    public boolean isNeeded(Configuration running) {
+        return running.settings().discovery().isPresent() || writesForTraefik(running.settings());
+    }
+
+    /** Without a Traefik, the other outputs need not wait for a reading. */
+    @Override
+    public void configure(Configuration running) {
+        if (!worker.isStarted()) {
+            planner.take(reader.snapshot(), false);
+        }
+    }
+
+    @Override
     public List<PeriodicWorker> workers() {
         return List.of(worker);
     }

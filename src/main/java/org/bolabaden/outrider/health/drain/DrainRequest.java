@@ -26,6 +26,10 @@ public record DrainRequest(
         Optional<String> message,
         boolean acceptsDowntime) {
     public static final int MAX_TEXT = 200;
+
+    /** The reason of the drains that {@code outrider redeploy} makes. */
+    public static final String REDEPLOY = "redeploy";
+
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
     private static final Duration MAX_DURATION = Duration.ofDays(365);
 

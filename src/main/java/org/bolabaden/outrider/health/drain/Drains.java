@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -175,5 +178,12 @@ public record Drains(List<Drain> all, List<SiteHold> holds) {
 
     public boolean isEmpty() {
         return all.isEmpty();
+    }
+
+    /** Returns the backends of the registry that these drains concern. */
+    public Set<BackendId> among(Registry registry) {
+        return all().stream()
+                .flatMap(drain -> drain.target().among(registry).stream())
+                .collect(Collectors.toSet());
     }
 }

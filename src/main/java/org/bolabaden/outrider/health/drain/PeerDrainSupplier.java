@@ -8,6 +8,24 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * it must never block, and any thread may call it.
  */
 public interface PeerDrainSupplier {
+    /** What a node without peers knows. */
+    PeerDrainSupplier NONE = new PeerDrainSupplier() {
+        @Override
+        public Drains made() {
+            return Drains.NONE;
+        }
+
+        @Override
+        public Set<DrainId> revoked() {
+            return Set.of();
+        }
+
+        @Override
+        public boolean isKnown(NodeName node) {
+            return false;
+        }
+    };
+
     /** Returns the other nodes' drains, including expired ones, each with the node that made it ({@link Drain#by}). */
     Drains made();
 

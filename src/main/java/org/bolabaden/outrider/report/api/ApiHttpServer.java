@@ -14,18 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.report.api.access.AllowedHosts;
 import org.bolabaden.outrider.report.api.access.CallerResolver;
 import org.bolabaden.outrider.report.api.connections.CliSocketServer;
 import org.bolabaden.outrider.report.api.connections.ConnectionCountLimit;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.internals.PreTlsConnectionCountingServer;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
 import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.process.SocketFile;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
@@ -48,16 +49,18 @@ public class ApiHttpServer implements AutoCloseable {
     private static final long POLL_MILLIS = 1_000;
 
     private final Vertx vertx;
-    private final Stages stages;
+    private final RunningConfiguration configuration;
+    private final EventLog eventLog;
     private final ConnectionTimeouts connections;
     private final ConnectionTimeouts commands;
     private volatile Optional<ReloadingTlsFiles> files = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
     private Optional<CliSocketServer> socket = Optional.empty();
 
-    ApiHttpServer(Vertx vertx, Stages stages, ConnectionTimeouts connections) {
+    ApiHttpServer(Vertx vertx, RunningConfiguration configuration, EventLog eventLog, ConnectionTimeouts connections) {
         this.vertx = vertx;
-        this.stages = stages;
+        this.configuration = configuration;
+        this.eventLog = eventLog;
         this.connections = connections;
         // Commands have separate limits, so that clients that exhaust the others cannot lock out the operator.
         this.commands = new ConnectionTimeouts(vertx);
@@ -69,14 +72,14 @@ public class ApiHttpServer implements AutoCloseable {
      * @throws IOException with one line for the operator, if the port is taken or a certificate is unusable
      */
     public void open() throws IOException {
-        NodeSettings.Api api = stages.settings().api();
+        NodeSettings.Api api = configuration.settings().api();
         try {
             files = api.tls().map(tls -> new ReloadingTlsFiles(Optional.of(tls.own()), tls.clientCa()));
         } catch (PemFiles.UnreadableException unusable) {
             throw new IOException("api.tls: " + unusable.getMessage());
         }
         // Open the command socket first, so that it exists by the time the port answers.
-        socket = stages.settings().commandSocket().flatMap(this::listen);
+        socket = configuration.settings().commandSocket().flatMap(this::listen);
         HttpServer opened = new PreTlsConnectionCountingServer(
                         vertx, options(api.listen()), new ConnectionCountLimit()::admit)
                 .connectionHandler(connections::opened)
@@ -105,10 +108,9 @@ public class ApiHttpServer implements AutoCloseable {
         try {
             opened.listen(path);
         } catch (IOException | RuntimeException refused) {
-            stages.events()
-                    .emit(Event.warn("command_socket_failed")
-                            .reason("api.socket: cannot listen on " + path + ": " + SocketFile.why(refused)
-                                    + "; until a restart, commands use api.listen and the token in api.token_file"));
+            eventLog.emit(Event.warn("command_socket_failed")
+                    .reason("api.socket: cannot listen on " + path + ": " + SocketFile.why(refused)
+                            + "; until a restart, commands use api.listen and the token in api.token_file"));
             return Optional.empty();
         }
         return Optional.of(opened);
@@ -116,7 +118,7 @@ public class ApiHttpServer implements AutoCloseable {
 
     /** Returns whether a {@code Host} header, with or without a port, is an accepted name of this sidecar. */
     boolean isCalled(String host) {
-        return AllowedHosts.isOne(host, AllowedHosts.of(stages.settings(), stages.services()));
+        return AllowedHosts.isOne(host, AllowedHosts.of(configuration.settings(), configuration.services()));
     }
 
     /**
@@ -130,12 +132,13 @@ public class ApiHttpServer implements AutoCloseable {
         ReloadingTlsFiles.Result result = followed.reload();
         if (result instanceof ReloadingTlsFiles.Result.Renewed) {
             // The new certificate applies to new connections. Open ones are not interrupted.
-            opened.updateSSLOptions(options(stages.settings().api().listen()).getSslOptions(), true)
+            opened.updateSSLOptions(
+                            options(configuration.settings().api().listen()).getSslOptions(), true)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
         }
-        TlsFileReloadEvents.of("api.tls", result).ifPresent(stages.events()::emit);
+        TlsFileReloadEvents.of("api.tls", result).ifPresent(eventLog::emit);
         return Optional.of(result);
     }
 

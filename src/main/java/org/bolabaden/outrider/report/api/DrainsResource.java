@@ -21,16 +21,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.operate.DrainFollower;
+import org.bolabaden.outrider.operate.DrainedSessions;
+import org.bolabaden.outrider.operate.OperatorCommandExecutor;
+import org.bolabaden.outrider.plan.Routing;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
-import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -52,12 +56,30 @@ public class DrainsResource {
 
     private static final String RENDER = "Answer only when the proxies' files have been written";
 
-    private final Stages stages;
+    private final RunningConfiguration configuration;
+    private final Routing routing;
+    private final DrainManager drainManager;
+    private final DrainFollower follower;
+    private final DrainedSessions drainedSessions;
+    private final DrainsJson drainsJson;
     private final OperatorCommandExecutor operator;
     private final WriteAccess writeAccess;
 
-    DrainsResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
-        this.stages = stages;
+    DrainsResource(
+            RunningConfiguration configuration,
+            Routing routing,
+            DrainManager drainManager,
+            DrainFollower follower,
+            DrainedSessions drainedSessions,
+            DrainsJson drainsJson,
+            OperatorCommandExecutor operator,
+            WriteAccess writeAccess) {
+        this.configuration = configuration;
+        this.routing = routing;
+        this.drainManager = drainManager;
+        this.follower = follower;
+        this.drainedSessions = drainedSessions;
+        this.drainsJson = drainsJson;
         this.operator = operator;
         this.writeAccess = writeAccess;
     }
@@ -67,7 +89,7 @@ public class DrainsResource {
     @Blocking
     @Operation(summary = "What is drained, and how many sessions are left")
     public List<DrainsJson.Drain> drains() {
-        return DrainsJson.drains(stages);
+        return drainsJson.drains();
     }
 
     /** Drains the target, or updates its drain: the reason, the end and force are those of the last request. */
@@ -101,16 +123,16 @@ public class DrainsResource {
         writeAccess.require(request);
         DrainRequest options = parseRequest(Optional.ofNullable(body).orElse(""));
         // A backend whose container has gone can still have its drain changed.
-        DrainTarget found =
-                find(target, kind, "backend".equals(kind) ? stages.drains().inForce() : Drains.NONE);
+        DrainTarget found = find(target, kind, "backend".equals(kind) ? drainManager.inForce() : Drains.NONE);
         try {
             List<String> warnings = new ArrayList<>();
-            stages.traefikSessions().uncounted().ifPresent(warnings::add);
+            follower.uncounted().ifPresent(warnings::add);
             Drain drain = operator.drain(found, options, warnings::add);
             if (render) {
                 operator.renderDrains();
             }
-            return DrainsJson.drain(drain, stages, stages.services().isLarge() ? Map.of() : stages.busy())
+            return drainsJson
+                    .drain(drain, configuration.services().isLarge() ? Map.of() : drainedSessions.all())
                     .warning(warnings);
         } catch (DrainRefusedException refused) {
             throw new ClientErrorException(refused.getMessage(), Response.Status.CONFLICT, refused);
@@ -131,7 +153,7 @@ public class DrainsResource {
             @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind,
             @Parameter(description = RENDER) @QueryParam("render") boolean render) {
         writeAccess.require(request);
-        Drains drains = stages.drains().inForce();
+        Drains drains = drainManager.inForce();
         DrainTarget found = find(target, kind, drains);
         if (!operator.undrain(found)) {
             throw new NotFoundException(
@@ -152,7 +174,7 @@ public class DrainsResource {
 
     private DrainTarget find(String text, @Nullable String kind, Drains drains) {
         DrainTargetParser lookup = new DrainTargetParser(
-                stages.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
+                routing.drainable(), Optional.ofNullable(kind).map(DrainsResource::kind));
         return switch (lookup.find(text, drains)) {
             case DrainTargetParser.Found found -> found.target();
             case DrainTargetParser.Unknown unknown -> throw new NotFoundException(unknown.message());

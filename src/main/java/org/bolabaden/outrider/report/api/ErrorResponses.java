@@ -15,9 +15,9 @@ import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 /**
  * Turns every error into problem JSON (RFC 9457). The details of an internal error are logged, not sent to the client.
  */
-class ErrorResponses {
+public class ErrorResponses {
     private static final Logger LOG = Logger.getLogger(ErrorResponses.class);
-    static final String MEDIA_TYPE = "application/problem+json";
+    public static final String MEDIA_TYPE = "application/problem+json";
 
     @ServerExceptionMapper
     Response refused(WebApplicationException refused) {
@@ -47,7 +47,7 @@ class ErrorResponses {
     }
 
     /** Returns problem JSON for code that responds outside the REST layer. */
-    static String json(int status, String detail) {
+    public static String json(int status, String detail) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("type", "about:blank")

@@ -12,8 +12,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.report.api.access.CallerResolver;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
@@ -28,11 +29,19 @@ import org.jboss.resteasy.reactive.RestStreamElementType;
 @Path("/api/v1/events")
 @Tag(name = "Events Resource")
 public class EventsResource {
-    private final Stages stages;
+    private final RunningConfiguration configuration;
+    private final EventLog eventLog;
+    private final HistoryRecordingStage historyStage;
     private final EventStreamLimit streamLimit;
 
-    EventsResource(Stages stages, EventStreamLimit streamLimit) {
-        this.stages = stages;
+    EventsResource(
+            RunningConfiguration configuration,
+            EventLog eventLog,
+            HistoryRecordingStage historyStage,
+            EventStreamLimit streamLimit) {
+        this.configuration = configuration;
+        this.eventLog = eventLog;
+        this.historyStage = historyStage;
         this.streamLimit = streamLimit;
     }
 
@@ -51,7 +60,7 @@ public class EventsResource {
         if (limit < 1 || limit > EventLog.REMEMBERED) {
             throw new BadRequestException("limit is " + limit + ", expected 1 to " + EventLog.REMEMBERED);
         }
-        return stages.history().events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
+        return historyStage.events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
     }
 
     /**
@@ -75,8 +84,7 @@ public class EventsResource {
         Runnable leave = streamLimit.enter(CallerResolver.isOperator(request));
         return Multi.createFrom()
                 .<RecordedEvent>emitter(
-                        emitter -> emitter.onTermination(stages.events().follow(emitter::emit)),
-                        BackPressureStrategy.IGNORE)
+                        emitter -> emitter.onTermination(eventLog.follow(emitter::emit)), BackPressureStrategy.IGNORE)
                 // Events are buffered, because they come in bursts and a client requests the next only after the last
                 // was written.
                 .onOverflow()
@@ -87,6 +95,6 @@ public class EventsResource {
     }
 
     private EventJson json() {
-        return new EventJson(stages.settings().node().value());
+        return new EventJson(configuration.settings().node().value());
     }
 }

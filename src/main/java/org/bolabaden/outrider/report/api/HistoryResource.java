@@ -18,17 +18,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
+import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.LatencyWeightSeries;
 import org.bolabaden.outrider.report.history.ObservationReport;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.OverviewStage;
+import org.bolabaden.outrider.support.observe.SidecarStart;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -39,7 +44,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class HistoryResource {
     private static final int MAX_LIMIT = 1_000;
 
-    private final Stages stages;
+    private final RunningConfiguration configuration;
+    private final SidecarStart start;
+    private final LatestPlan latestPlan;
+    private final LocalHaproxy localHaproxy;
+    private final HistoryRecordingStage historyStage;
+    private final OverviewStage overviewStage;
 
     /** The uptimes of services and of nodes, by name. */
     @RegisterForReflection
@@ -53,15 +63,26 @@ public class HistoryResource {
     @RegisterForReflection
     public record ServerPoints(String backend, List<LatencyWeightSeries.SeriesPoint> points) {}
 
-    HistoryResource(Stages stages) {
-        this.stages = stages;
+    HistoryResource(
+            SidecarStart start,
+            LatestPlan latestPlan,
+            LocalHaproxy localHaproxy,
+            HistoryRecordingStage historyStage,
+            OverviewStage overviewStage,
+            RunningConfiguration configuration) {
+        this.configuration = configuration;
+        this.start = start;
+        this.latestPlan = latestPlan;
+        this.localHaproxy = localHaproxy;
+        this.historyStage = historyStage;
+        this.overviewStage = overviewStage;
     }
 
     /** Returns the overview in one sentence, and its causes. */
     @GET
     @Path("/overview")
     public OverviewJson overview() {
-        return OverviewJson.of(stages.overview());
+        return OverviewJson.of(overviewStage.judge().overview());
     }
 
     /**
@@ -84,8 +105,7 @@ public class HistoryResource {
         if (skip < 0) {
             throw new BadRequestException("skip is " + skip + ", expected 0 or more");
         }
-        return stages
-                .history()
+        return historyStage
                 .incidents(about.map(this::fullName), search.orElse(""), (long) skip + checked(limit))
                 .stream()
                 .skip(skip)
@@ -113,9 +133,9 @@ public class HistoryResource {
             @QueryParam("since") Optional<String> since, @QueryParam("limit") @DefaultValue("50") int limit) {
         try {
             return ObservationReport.of(
-                    stages.settings().haproxy().observed(),
+                    configuration.settings().haproxy().observed(),
                     observedBackends(),
-                    stages.history().observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
+                    historyStage.observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
                     checked(limit));
         } catch (DateTimeException malformed) {
             throw new BadRequestException(
@@ -126,8 +146,9 @@ public class HistoryResource {
     /** Returns the backends of a dry run by their names in HAProxy, each with what Outrider may do there. */
     private Map<String, Optional<String>> observedBackends() {
         Map<String, Optional<String>> backends = new HashMap<>();
-        stages.haproxy()
-                .filter(_ -> stages.settings().haproxy().observed())
+        localHaproxy
+                .stage()
+                .filter(_ -> configuration.settings().haproxy().observed())
                 .ifPresent(haproxy -> haproxy.managed()
                         .backends()
                         .forEach((service, backend) -> backends.put(
@@ -148,15 +169,14 @@ public class HistoryResource {
         Instant now = Instant.now();
         Instant oldest = now.minus(LatencyWeightSeries.KEPT);
         return new ServiceSeries(
-                oldest.isAfter(stages.started()) ? oldest : stages.started(),
+                oldest.isAfter(start.at()) ? oldest : start.at(),
                 now,
-                stages.plan().services().values().stream()
+                latestPlan.expected().services().values().stream()
                         .filter(plan -> plan.service().name().value().equalsIgnoreCase(service.orElse("")))
                         .flatMap(plan -> plan.servers().stream())
                         .map(server -> server.backend().id())
                         .map(id -> new ServerPoints(
-                                id.endpoint().toString(),
-                                stages.history().series().of(id)))
+                                id.endpoint().toString(), historyStage.series().of(id)))
                         .toList());
     }
 
@@ -171,11 +191,11 @@ public class HistoryResource {
     @APIResponse(responseCode = "200", description = "The uptimes")
     @APIResponse(responseCode = "404", description = "No such service or node")
     public Uptimes uptime(@QueryParam("about") Optional<String> about) {
-        Overview overview = stages.overview();
+        Overview overview = overviewStage.judge().overview();
         Optional<String> name = about.map(this::fullName);
         return new Uptimes(
-                each(overview.services().keySet(), name, stages.history()::ofService),
-                each(overview.nodes().keySet(), name, stages.history()::ofNode));
+                each(overview.services().keySet(), name, historyStage::ofService),
+                each(overview.nodes().keySet(), name, historyStage::ofNode));
     }
 
     private static Map<String, Uptime> each(Set<String> names, Optional<String> only, Function<String, Uptime> uptime) {
@@ -191,17 +211,17 @@ public class HistoryResource {
      * incidents.
      */
     private String fullName(String written) {
-        return switch (new DrainTargetParser(stages.services(), Optional.empty()).find(written)) {
+        return switch (new DrainTargetParser(configuration.services(), Optional.empty()).find(written)) {
             case DrainTargetParser.Found found ->
                 found.target() instanceof DrainTarget.OfBackend of
                         ? of.backend().service().value()
                         : found.target().toString();
             case DrainTargetParser.Ambiguous _ -> written;
             case DrainTargetParser.Unknown unknown -> {
-                Overview overview = stages.overview();
+                Overview overview = overviewStage.judge().overview();
                 if (!overview.nodes().containsKey(written)
                         && !overview.services().containsKey(written)
-                        && stages.history().incidents(Optional.of(written), 1).isEmpty()) {
+                        && historyStage.incidents(Optional.of(written), 1).isEmpty()) {
                     throw new NotFoundException(unknown.message());
                 }
                 yield written;

@@ -13,8 +13,8 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
+import org.bolabaden.outrider.support.observe.ScrapedSeries;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -26,11 +26,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/metrics")
 @Tag(name = "Metrics Resource")
 public class MetricsResource {
-    private final Stages stages;
+    private final ScrapedSeries scraped;
     private final CollectorRegistry meters;
 
-    MetricsResource(Stages stages, CollectorRegistry meters) {
-        this.stages = stages;
+    MetricsResource(ScrapedSeries scraped, CollectorRegistry meters) {
+        this.scraped = scraped;
         this.meters = meters;
     }
 
@@ -53,7 +53,7 @@ public class MetricsResource {
         writer.flush();
         PrometheusTextWriter exposition = new PrometheusTextWriter(out);
         try {
-            stages.series().get().forEach(source -> source.write(exposition));
+            scraped.sources().forEach(source -> source.write(exposition));
             exposition.flush();
         } catch (UncheckedIOException gone) {
             throw gone.getCause();

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.support.files.Sha256;
 import org.bolabaden.outrider.support.observe.HtmlEscaper;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -26,12 +26,12 @@ public class PageResource {
 
     private final StatusPageAssets assets;
 
-    private final Stages stages;
+    private final OverviewStage overviewStage;
     private final String policy;
     private final String document;
 
-    PageResource(StatusPageAssets assets, Stages stages) {
-        this.stages = stages;
+    PageResource(StatusPageAssets assets, OverviewStage overviewStage) {
+        this.overviewStage = overviewStage;
         this.assets = assets;
         // The style is inlined in the document, so that the first paint waits for no other request.
         String style = named("style.css").content();
@@ -49,7 +49,7 @@ public class PageResource {
     @Operation(hidden = true)
     public Response page(@Context Request request) {
 
-        OverviewJson overview = OverviewJson.of(stages.overview());
+        OverviewJson overview = OverviewJson.of(overviewStage.judge().overview());
         String causes = overview.causes().stream()
                 .limit(MAX_CAUSES)
                 .map(cause -> "<li><strong>%s</strong> – %s<p>→ %s</p></li>"

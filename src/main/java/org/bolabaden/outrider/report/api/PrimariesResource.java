@@ -7,11 +7,11 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTargetParser;
+import org.bolabaden.outrider.operate.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
-import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -20,12 +20,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Path("/api/v1/primaries")
 @Tag(name = "Primaries Resource")
 public class PrimariesResource {
-    private final Stages stages;
+    private final RunningConfiguration configuration;
     private final OperatorCommandExecutor operator;
     private final WriteAccess writeAccess;
 
-    PrimariesResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
-        this.stages = stages;
+    PrimariesResource(RunningConfiguration configuration, OperatorCommandExecutor operator, WriteAccess writeAccess) {
+        this.configuration = configuration;
         this.operator = operator;
         this.writeAccess = writeAccess;
     }
@@ -39,10 +39,11 @@ public class PrimariesResource {
     @APIResponse(responseCode = "404", description = "No such service, or it has no saved primary")
     public void forget(@Context HttpServerRequest request, @PathParam("service") String service) {
         writeAccess.require(request);
-        ServiceName name = stages.services().services().keySet().stream()
+        ServiceName name = configuration.services().services().keySet().stream()
                 .filter(known -> known.value().equals(service))
                 .findFirst()
-                .orElseThrow(() -> new NotFoundException(DrainTargetParser.noService(service, stages.services())));
+                .orElseThrow(
+                        () -> new NotFoundException(DrainTargetParser.noService(service, configuration.services())));
         if (!operator.forgetPrimary(name)) {
             throw new NotFoundException(
                     name + " has no saved primary: only a service with 'sentinel' or 'primary: role' has one");

@@ -9,11 +9,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import org.bolabaden.outrider.operate.ForceReloadOptions;
+import org.bolabaden.outrider.operate.OperatorCommandExecutor;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.stages.ForceReloadOptions;
-import org.bolabaden.outrider.report.stages.OperatorCommandExecutor;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 
@@ -22,12 +21,12 @@ import org.jboss.resteasy.reactive.ResponseStatus;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Reload Resource")
 public class ReloadResource {
-    private final Stages stages;
+    private final StatusJson statusJson;
     private final OperatorCommandExecutor operator;
     private final WriteAccess writeAccess;
 
-    ReloadResource(Stages stages, OperatorCommandExecutor operator, WriteAccess writeAccess) {
-        this.stages = stages;
+    ReloadResource(StatusJson statusJson, OperatorCommandExecutor operator, WriteAccess writeAccess) {
+        this.statusJson = statusJson;
         this.operator = operator;
         this.writeAccess = writeAccess;
     }
@@ -53,6 +52,6 @@ public class ReloadResource {
             @QueryParam("fetch") @DefaultValue("true") boolean fetch) {
         writeAccess.require(request);
         operator.reload(new ForceReloadOptions(overwrite, shrink, force), fetch);
-        return StatusJson.reloaded(stages);
+        return statusJson.reloaded();
     }
 }

@@ -54,10 +54,9 @@ class RequestSecurityFilter {
     private final ApiHttpServer server;
     private final CallerResolver callers;
     private final ReadAccess readAccess;
-    private final PeerRouteLongPollHandler longPolls;
+    private final RequestHold longPolls;
 
-    RequestSecurityFilter(
-            ApiHttpServer server, CallerResolver callers, ReadAccess readAccess, PeerRouteLongPollHandler longPolls) {
+    RequestSecurityFilter(ApiHttpServer server, CallerResolver callers, ReadAccess readAccess, RequestHold longPolls) {
         this.readAccess = readAccess;
         this.longPolls = longPolls;
         this.callers = callers;

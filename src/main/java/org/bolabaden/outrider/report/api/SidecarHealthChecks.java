@@ -3,10 +3,14 @@ package org.bolabaden.outrider.report.api;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.api.json.StatusJson;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.ThreadHealth;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
@@ -21,23 +25,39 @@ import org.eclipse.microprofile.health.Startup;
  */
 @ApplicationScoped
 class SidecarHealthChecks {
-    private final Stages stages;
+    private final RunningConfiguration configuration;
+    private final RegistryReloader reloader;
+    private final HealthTracker healthTracker;
+    private final LocalHaproxy localHaproxy;
+    private final ThreadHealth threadHealth;
+    private final StatusJson statusJson;
 
-    SidecarHealthChecks(Stages stages) {
-        this.stages = stages;
+    SidecarHealthChecks(
+            RegistryReloader reloader,
+            HealthTracker healthTracker,
+            LocalHaproxy localHaproxy,
+            ThreadHealth threadHealth,
+            StatusJson statusJson,
+            RunningConfiguration configuration) {
+        this.configuration = configuration;
+        this.reloader = reloader;
+        this.healthTracker = healthTracker;
+        this.localHaproxy = localHaproxy;
+        this.threadHealth = threadHealth;
+        this.statusJson = statusJson;
     }
 
     @Liveness
     HealthCheck probing() {
         return () -> HealthCheckResponse.named("probes")
-                .status(stages.checkDeduplicator().isChecking())
+                .status(threadHealth.isChecking())
                 .build();
     }
 
     @Liveness
     HealthCheck threads() {
         return () -> {
-            Map<String, String> faults = stages.faults();
+            Map<String, String> faults = threadHealth.faults();
             HealthCheckResponseBuilder response =
                     HealthCheckResponse.named("threads").status(faults.isEmpty());
             faults.forEach(response::withData);
@@ -48,19 +68,19 @@ class SidecarHealthChecks {
     @Readiness
     HealthCheck registry() {
         return () -> HealthCheckResponse.named("registry")
-                .status(loaded() && !stages.peers().membership().isRemoved())
-                .withData("version", stages.services().version())
-                .withData("last_good", stages.registry().error().isPresent())
-                .withData("error", unlessLocked(stages.registry().error()))
+                .status(loaded() && !statusJson.isRemoved())
+                .withData("version", configuration.services().version())
+                .withData("last_good", reloader.error().isPresent())
+                .withData("error", unlessLocked(reloader.error()))
                 .build();
     }
 
     @Readiness
     HealthCheck haproxy() {
         return () -> {
-            boolean configured = stages.settings().haproxy().socket().isPresent();
+            boolean configured = configuration.settings().haproxy().socket().isPresent();
             return HealthCheckResponse.named("haproxy")
-                    .status(!configured || stages.actual().isPresent())
+                    .status(!configured || localHaproxy.actual().isPresent())
                     .withData("configured", configured)
                     .build();
         };
@@ -74,8 +94,8 @@ class SidecarHealthChecks {
     HealthCheck network() {
         return () -> HealthCheckResponse.named("network")
                 .up()
-                .withData("isolated", stages.health().isolation().isPresent())
-                .withData("reason", unlessLocked(stages.health().isolation().map(SuspectedPartition::reason)))
+                .withData("isolated", healthTracker.isolation().isPresent())
+                .withData("reason", unlessLocked(healthTracker.isolation().map(SuspectedPartition::reason)))
                 .build();
     }
 
@@ -85,8 +105,7 @@ class SidecarHealthChecks {
         return () -> {
             HealthCheckResponseBuilder response =
                     HealthCheckResponse.named("outputs").up();
-            StatusJson.outputs(stages.outputs().statuses())
-                    .forEach(output -> response.withData(output.output(), output.state()));
+            statusJson.outputs().forEach(output -> response.withData(output.output(), output.state()));
             return response.build();
         };
     }
@@ -98,11 +117,11 @@ class SidecarHealthChecks {
 
     /** These checks need no token, so where reading needs one, they leave out texts that name services and nodes. */
     private String unlessLocked(Optional<String> text) {
-        return text.filter(_ -> stages.settings().api().readTokenFile().isEmpty())
+        return text.filter(_ -> configuration.settings().api().readTokenFile().isEmpty())
                 .orElse("");
     }
 
     private boolean loaded() {
-        return !stages.services().version().equals(Registry.EMPTY.version());
+        return !configuration.services().version().equals(Registry.EMPTY.version());
     }
 }

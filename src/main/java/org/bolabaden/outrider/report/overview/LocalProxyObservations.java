@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.overview;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * What this node has seen of its own proxies. A service for which it has no request path is not verified.
@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
  * @param ofOwners the requests that other nodes have sent to their own containers in vain
  * @param routed the services whose routers were read back from Traefik
  * @param certificates describes the certificate that the proxy shows for each host
+ * @param hops says how requests are passed on to each other node
  * @param labelled the services that come from Outrider's own labels
  */
 public record LocalProxyObservations(
@@ -20,7 +21,7 @@ public record LocalProxyObservations(
         List<OverviewInput.OfName> ofOwners,
         Set<String> routed,
         Map<String, String> certificates,
-        List<HopToPeerEntryPoint> hops,
+        Map<NodeName, String> hops,
         Set<String> labelled) {
 
     LocalProxyObservations with(List<PathObservation> others) {
@@ -29,6 +30,6 @@ public record LocalProxyObservations(
 
     /** Returns the evidence of a node that has seen these request paths, and nothing else. */
     public static LocalProxyObservations of(List<PathObservation> paths) {
-        return new LocalProxyObservations(paths, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
+        return new LocalProxyObservations(paths, List.of(), List.of(), Set.of(), Map.of(), Map.of(), Set.of());
     }
 }

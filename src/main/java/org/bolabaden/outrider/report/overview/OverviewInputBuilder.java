@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -76,8 +75,9 @@ final class OverviewInputBuilder {
         Map<String, Boolean> drained = new HashMap<>();
         BiConsumer<String, String> copy = (name, node) -> drained.merge(name, away.contains(node), Boolean::logicalAnd);
         services.forEach(service -> service.backends().forEach(backend -> copy.accept(service.name(), backend.node())));
-        PlannedRouting.of(state.plan()).gone().all().stream()
-                .filter(gone -> !gone.isEnded())
+        state.plan()
+                .fleet()
+                .goneCopies()
                 .forEach(gone -> copy.accept(gone.service().value(), gone.node().value()));
         drained.values().removeIf(all -> !all);
         return drained.keySet();
@@ -90,7 +90,7 @@ final class OverviewInputBuilder {
                                 .map(ServicePlan::service)
                                 .filter(service -> service.route().isPresent())
                                 .map(service -> service.name().value()),
-                        PlannedRouting.of(state.plan()).passthrough().stream()
+                        state.plan().fleet().passthrough().stream()
                                 .map(passthrough -> passthrough.service().name().value()))
                 .flatMap(Function.identity())
                 .collect(Collectors.toSet());

@@ -85,7 +85,7 @@ public record PathObservation(
     }
 
     /** Returns true if the words tell of such a failure. */
-    static boolean blamesMiddleware(String words) {
+    public static boolean blamesMiddleware(String words) {
         return words.contains(MIDDLEWARE);
     }
 

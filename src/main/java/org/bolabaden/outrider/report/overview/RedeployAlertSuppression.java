@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -23,9 +24,6 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
 
     /** Docker waits ten seconds for a container to stop, and a large application needs a minute or more to start. */
     public static final Duration MAX_UPDATE = Duration.ofMinutes(2);
-
-    /** The reason of the drains that {@code outrider redeploy} makes. */
-    public static final String REDEPLOY = "redeploy";
 
     /** The effect of an update under a hold, in which no client fails. */
     public static final String REQUESTS_WAIT = "its requests wait";
@@ -50,7 +48,7 @@ public record RedeployAlertSuppression(Set<String> containers, Set<String> updat
     private static boolean isOfAnUpdate(Cause cause, OverviewInput input, Set<String> updating) {
         return switch (cause.kind()) {
             case UPDATING -> true;
-            case DRAIN -> cause.effect().equals(REDEPLOY);
+            case DRAIN -> cause.effect().equals(DrainRequest.REDEPLOY);
             case NODE -> hasOnlyLostCopies(cause.subject(), input, updating);
             case NAME ->
                 input.names().stream()

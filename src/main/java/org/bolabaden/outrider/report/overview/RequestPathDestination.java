@@ -8,12 +8,11 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
-import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.PassedSite;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
@@ -51,9 +50,10 @@ public record RequestPathDestination(
     }
 
     /** Chooses the copy that serves, or else the first. */
-    public static RequestPathDestination of(PassthroughService passthrough) {
-        Optional<Map.Entry<Backend, PassthroughCopies.Copy>> chosen = passthrough.byBackend().entrySet().stream()
-                .min(Comparator.comparing(copy -> !copy.getValue().serves()));
+    public static RequestPathDestination of(PassedSite passthrough) {
+        Optional<? extends Map.Entry<Backend, ? extends PassedSite.Copy>> chosen =
+                passthrough.byBackend().entrySet().stream()
+                        .min(Comparator.comparing(copy -> !copy.getValue().serves()));
         return new RequestPathDestination(
                 passthrough.service(),
                 chosen.map(Map.Entry::getKey),

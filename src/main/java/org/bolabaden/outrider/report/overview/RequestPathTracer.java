@@ -1,18 +1,16 @@
 package org.bolabaden.outrider.report.overview;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.certificates.CertificateNames;
-import org.bolabaden.outrider.fleet.discovery.hops.HopToPeerEntryPoint;
-import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**
  * Follows a client who comes to this node, step by step. It reads the state and its overview, so the two cannot
@@ -80,7 +78,7 @@ public final class RequestPathTracer {
 
     /** Returns true if DNS could know the name. */
     public boolean hasFullName() {
-        return CertificateNames.isName(host) && host.contains(".") && !host.startsWith("*");
+        return HostName.isValid(host) && !HostName.isAddress(host) && host.contains(".") && !host.startsWith("*");
     }
 
     /**
@@ -231,7 +229,7 @@ public final class RequestPathTracer {
             return "";
         }
         return ", only from private clients"
-                + (FleetExposure.isPrivateName(host)
+                + (PrivateNames.isPrivateName(host)
                         ? ": the name is private"
                         : ": its copy is on a private node. To publish it, write 'public: true' into that node's watcher.yaml,"
                                 + " or give the container the label 'outrider.public: true', or its entry in services.yaml 'public: true'");
@@ -254,12 +252,7 @@ public final class RequestPathTracer {
         }
         String how = destination.isPassthrough()
                 ? "passed through"
-                : state.proxyObservations().hops().stream()
-                        .filter(hop -> hop.node().equals(backend.node()))
-                        .min(Comparator.comparing(HopToPeerEntryPoint::scheme))
-                        .map(hop -> (hop.kind() == HopToPeerEntryPoint.Kind.PROXY ? "by the PROXY hop" : "by headers")
-                                + hop.detour().map(via -> ", through " + via).orElse(""))
-                        .orElse("by headers");
+                : state.proxyObservations().hops().getOrDefault(backend.node(), "by headers");
         return StepResult.passed(RequestPathStep.HOP, "to " + backend.node() + ", " + how);
     }
 

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Tells which host names belong to which services. Pure. */
@@ -34,9 +33,7 @@ public final class ServiceHostNameIndex {
         plan.services()
                 .values()
                 .forEach(planned -> of(planned.service()).forEach(host -> add.accept(host, planned.service())));
-        PlannedRouting.of(plan)
-                .passthrough()
-                .forEach(passthrough -> add.accept(passthrough.copies().name().host(), passthrough.service()));
+        plan.fleet().passthrough().forEach(passthrough -> add.accept(passthrough.host(), passthrough.service()));
         return all;
     }
 }

@@ -12,13 +12,12 @@ import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.PassedSite;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -38,7 +37,7 @@ record ServiceStateAssembler(NodeState state) {
                         state.plan().services().values().stream()
                                 .filter(service -> wanted.test(service.service()))
                                 .map(service -> service(service, state.proxies().served(service))),
-                        PlannedRouting.of(state.plan()).passthrough().stream()
+                        state.plan().fleet().passthrough().stream()
                                 .filter(name -> wanted.test(name.service()))
                                 .map(this::ofPassthrough))
                 .toList();
@@ -84,7 +83,7 @@ record ServiceStateAssembler(NodeState state) {
                 || backend.isPaused();
     }
 
-    private OverviewInput.OfService ofPassthrough(PassthroughService passthrough) {
+    private OverviewInput.OfService ofPassthrough(PassedSite passthrough) {
         List<OverviewInput.OfBackend> backends = passthrough.byBackend().entrySet().stream()
                 .map(entry -> new OverviewInput.OfBackend(
                         entry.getKey().id().endpoint().toString(),

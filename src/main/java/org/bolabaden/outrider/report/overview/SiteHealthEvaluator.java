@@ -12,9 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.FleetRoutingPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.PathObservation.Result;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
@@ -140,14 +139,12 @@ final class SiteHealthEvaluator {
                 : own;
     }
 
-    /**
-     * The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a
-     * certificate.
-     */
-    private Stream<RequestedName> rowsWithoutService() {
-        List<RequestedName> rows = PlannedRouting.of(state.plan()).names().rows().stream()
-                .filter(row -> row.node().isPresent() && row.source() != RequestedName.Source.TLS_DOMAINS)
-                .filter(row -> !row.host().isEmpty() && !byName.containsKey(row.host()))
+    /** The rows of services.yaml and of ports always become services. */
+    private Stream<FleetRoutingPlan.LabelledHost> rowsWithoutService() {
+        List<FleetRoutingPlan.LabelledHost> rows = state.plan()
+                .fleet()
+                .labelledHosts()
+                .filter(row -> !byName.containsKey(row.host()))
                 .toList();
         Set<String> served = rows.isEmpty()
                 ? Set.of()
@@ -156,10 +153,9 @@ final class SiteHealthEvaluator {
     }
 
     /** Returns nothing for a name that this node need not serve: its node is drained, or keeps it at home. */
-    private Optional<PathObservation> ofRow(RequestedName row, List<PathObservation> observations) {
-        NodeName node = row.node().orElseThrow();
-        if (state.planned().reason(node).isPresent()
-                || (observations.isEmpty() && row.refusal().isPresent())) {
+    private Optional<PathObservation> ofRow(FleetRoutingPlan.LabelledHost row, List<PathObservation> observations) {
+        NodeName node = row.node();
+        if (state.planned().reason(node).isPresent() || (observations.isEmpty() && row.refused())) {
             return Optional.empty();
         }
         if (!observations.isEmpty() || node.value().equals(state.self().name())) {

@@ -1,142 +1,140 @@
 package org.bolabaden.outrider.report.stages;
 
+import jakarta.inject.Singleton;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.routes.CopyUnreadyReason;
-import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.peers.Peer;
-import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.health.ratelimit.TraefikProbeRateLimiters;
+import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.ratelimit.TraefikResponsiveness;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.sentinel.RedisDataLoss;
-import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.plan.EventMutingRules;
-import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.overview.CheckFailureClassifier;
 import org.bolabaden.outrider.report.overview.DiagnosedCauses;
 import org.bolabaden.outrider.report.overview.FailedReleaseDiagnostics;
-import org.bolabaden.outrider.report.overview.LocalProxyObservations;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.NonBackendCheckFailure;
 import org.bolabaden.outrider.report.overview.OverviewInput;
-import org.bolabaden.outrider.report.overview.StartingContainerDiagnostics;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.DiagnosticsProvider;
+import org.jspecify.annotations.Nullable;
 
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
-final class NodeStateCollector {
+@Singleton
+public final class NodeStateCollector {
+    private final RunningConfiguration configuration;
+    private final HealthTracker healthTracker;
+    private final PrimaryTrackingStage primaryTracker;
+    private final DrainManager drainManager;
+    private final LatestPlan latestPlan;
+    private final LocalHaproxy localHaproxy;
+    private final ProxyWatch proxyWatch;
+    private final HistoryRecordingStage historyStage;
+    private final ConfigurationFaultCollector configurationFaults;
 
-    private final Stages stages;
-    private final Instant now = Instant.now();
-    private final Plan plan;
-    private final Map<BackendId, BackendHealth> health;
-    private final Map<String, String> deadProxies;
-    private final EventMutingRules planned;
-    private final NodeName self;
-
-    NodeStateCollector(Stages stages) {
-        this.stages = stages;
-        plan = stages.plan();
-        health = stages.health().snapshot();
-        deadProxies = stages.deadProxies();
-        planned = EventMutingRules.planned(stages.services(), stages.drains().inForce(), now);
-        self = stages.services().nameOf(stages.settings().node());
+    NodeStateCollector(
+            RunningConfiguration configuration,
+            HealthTracker healthTracker,
+            PrimaryTrackingStage primaryTracker,
+            DrainManager drainManager,
+            LatestPlan latestPlan,
+            LocalHaproxy localHaproxy,
+            ProxyWatch proxyWatch,
+            HistoryRecordingStage historyStage,
+            ConfigurationFaultCollector configurationFaults) {
+        this.configuration = configuration;
+        this.healthTracker = healthTracker;
+        this.primaryTracker = primaryTracker;
+        this.drainManager = drainManager;
+        this.latestPlan = latestPlan;
+        this.localHaproxy = localHaproxy;
+        this.proxyWatch = proxyWatch;
+        this.historyStage = historyStage;
+        this.configurationFaults = configurationFaults;
     }
 
     /** Tests switch the finders off, to show that the evidence alone keeps a failing name from being called well. */
-    static boolean usesFinders() {
+    public static boolean usesFinders() {
         return !"off".equals(System.getProperty("outrider.finders"));
     }
 
-    NodeState read() {
-        List<Cause> failures = new ArrayList<>(ConfigurationFaultCollector.of(stages, now));
-        stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
-        failures.addAll(FailedReleaseDiagnostics.of(stages.drains().inForce()));
-        List<Cause> found = new ArrayList<>(starting());
-        stages.diagnostics().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
+    /**
+     * Returns the present state.
+     *
+     * @param finders the features
+     * @param diagnostics the causes that stages report by themselves
+     */
+    public NodeState read(List<? extends Findings.Finder> finders, DiagnosticsProvider diagnostics) {
+        Instant now = Instant.now();
+        Findings found = new Findings(
+                now,
+                latestPlan.expected(),
+                healthTracker.snapshot(),
+                EventMutingRules.planned(configuration.services(), drainManager.inForce(), now));
+        Map<String, String> deadProxies = proxyWatch.dead();
+        configurationFaults.addRegistryTo(found);
+        finders.forEach(finder -> finder.addTo(found));
+        configurationFaults.addTo(found);
+        primaryTracker.dataLosses().forEach(loss -> found.failure(cause(loss)));
+        found.failures.addAll(FailedReleaseDiagnostics.of(drainManager.inForce()));
+        diagnostics
+                .causes(now)
+                .forEach(cause -> (cause.kind().isMeasured() ? found.failures : found.explanations).add(cause));
         if (deadProxies.containsKey(OverviewInput.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
-            failures.removeIf(
+            found.failures.removeIf(
                     cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
         }
-        RequestPathFaultCollector collector = new RequestPathFaultCollector(stages, plan, health, planned);
-        LocalProxyObservations observations = new LocalProxyObservations(
-                stages.frontDoor().observations().stream()
-                        .map(new ForwardAuthRemedy(stages.discovery())::addedTo)
-                        .toList(),
-                collector.seen(),
-                collector.failedAtOwners(),
-                stages.frontDoor().routed(),
-                stages.edgeCertificates().described(),
-                stages.discovery().view().status().hops(),
-                stages.discovery().view().labelledServices());
         return new NodeState(
                 now,
-                plan,
-                health,
-                stages.proxies(),
-                planned,
-                nodes(),
-                stages.health().isolation(),
-                downSince(),
-                List.copyOf(failures),
-                observations,
+                found.plan(),
+                found.health(),
+                localHaproxy.proxies(),
+                found.planned(),
+                nodes(found, deadProxies),
+                healthTracker.isolation(),
+                downSince(found),
+                List.copyOf(found.failures),
+                found.observations,
                 usesFinders()
-                        ? new DiagnosedCauses(List.copyOf(found), collector.found(), checkFaults())
+                        ? new DiagnosedCauses(
+                                List.copyOf(found.explanations), List.copyOf(found.names), checkFaults(found))
                         : DiagnosedCauses.NONE);
     }
 
-    /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
-    private List<Cause> starting() {
-        return Stream.concat(
-                        stages.services().backends().stream()
-                                .filter(backend -> stages.checkFilter()
-                                        .unreadyReason(backend.id())
-                                        .equals(Optional.of(CopyUnreadyReason.STARTING)))
-                                .map(backend -> StartingContainerDiagnostics.note(
-                                        backend.id().service(), backend.node(), now)),
-                        PlannedRouting.of(plan).gone().all().stream()
-                                .filter(gone -> gone.note().isStarting()
-                                        && !PlannedRouting.of(plan)
-                                                .gone()
-                                                .dead()
-                                                .contains(gone.node()))
-                                .map(gone -> StartingContainerDiagnostics.note(gone.service(), gone.node(), now)))
-                .distinct()
-                .toList();
-    }
-
-    private Map<BackendId, Instant> downSince() {
+    private Map<BackendId, Instant> downSince(Findings found) {
         Map<BackendId, Instant> since = new HashMap<>();
-        health.forEach((backend, health) -> {
+        found.health().forEach((backend, health) -> {
             if (health.verdict().status() == BackendVerdict.Status.DOWN) {
-                since.put(backend, stages.history().since(backend, health.verdict()));
+                since.put(backend, historyStage.since(backend, health.verdict()));
             }
         });
         return since;
     }
 
-    private Map<BackendId, NonBackendCheckFailure> checkFaults() {
+    private Map<BackendId, NonBackendCheckFailure> checkFaults(Findings found) {
         Map<BackendId, NonBackendCheckFailure> faults = new HashMap<>();
-        for (Backend backend : stages.services().backends()) {
-            Optional.ofNullable(health.get(backend.id()))
+        for (Backend backend : configuration.services().backends()) {
+            Optional.ofNullable(found.health().get(backend.id()))
                     .flatMap(health -> health.verdict().evidence().lastFailure())
                     .flatMap(reason -> CheckFailureClassifier.of(
-                                    reason, stages.services().nodes().containsKey(backend.node()))
-                            .or(() -> rateLimiters()
-                                    .at(backend.address())
+                                    reason, configuration.services().nodes().containsKey(backend.node()))
+                            .or(() -> found.edges
+                                    .flatMap(edges -> edges.at(backend.address()))
                                     .flatMap(rateLimiter -> CheckFailureClassifier.ofEdge(reason, rateLimiter))))
                     .ifPresent(fault -> faults.put(backend.id(), fault));
         }
@@ -153,75 +151,35 @@ final class NodeStateCollector {
                 loss.at());
     }
 
-    private List<OverviewInput.OfNode> nodes() {
+    private List<OverviewInput.OfNode> nodes(Findings found, Map<String, String> deadProxies) {
+        NodeName self = configuration.self();
         Set<NodeName> names = new LinkedHashSet<>(List.of(self));
-        names.addAll(stages.services().nodes().keySet());
-        stages.services().backends().forEach(backend -> names.add(backend.node()));
-        stages.peers().fleet().all().forEach(peer -> names.add(peer.node()));
-        return names.stream().map(this::node).toList();
+        names.addAll(configuration.services().nodes().keySet());
+        configuration.services().backends().forEach(backend -> names.add(backend.node()));
+        names.addAll(found.nodes);
+        Findings.OfPeer own =
+                new Findings.OfPeer(OverviewInput.Contact.ANSWERS, found.now(), "", deadProxies, Optional.empty());
+        return names.stream()
+                .map(name -> node(name, name.equals(self) ? own : found.peers.get(name), found))
+                .toList();
     }
 
-    private OverviewInput.OfNode node(NodeName name) {
-        boolean away = planned.reason(name).isPresent();
-        boolean slow = rateLimiters().of(name).responsiveness() == TraefikResponsiveness.SLOW;
-        String dns =
-                away || stages.health().isolation().isPresent() ? "" : new DeadNodeDnsRemedy(stages, self).of(name);
-        if (name.equals(self)) {
-            return new OverviewInput.OfNode(
-                    name.value(),
-                    OverviewInput.Contact.ANSWERS,
-                    now,
-                    "",
-                    deadProxies,
-                    away,
-                    Optional.empty(),
-                    slow,
-                    dns);
+    private OverviewInput.OfNode node(NodeName name, Findings.@Nullable OfPeer sidecar, Findings found) {
+        boolean away = found.planned().reason(name).isPresent();
+        if (sidecar == null) {
+            return new OverviewInput.OfNode(name.value(), OverviewInput.Contact.NONE, found.now(), "", Map.of(), away);
         }
-        // The peers refuse a removed node, which says nothing about them.
-        Peers peers = stages.peers().membership().isRemoved()
-                ? Peers.NONE
-                : stages.peers().fleet();
-        return peers.of(name)
-                .map(peer -> new OverviewInput.OfNode(
-                        name.value(),
-                        contact(peer),
-                        peer.since(),
-                        peer.fault().orElse(""),
-                        peer.up()
-                                ? peer.lastReport().map(NodeReport::deadProxies).orElse(Map.of())
-                                : Map.of(),
-                        away,
-                        link(peer),
-                        slow,
-                        dns))
-                .orElseGet(() ->
-                        new OverviewInput.OfNode(name.value(), OverviewInput.Contact.NONE, now, "", Map.of(), away));
-    }
-
-    /**
-     * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
-     * itself silent rests on an old report, and is ignored.
-     */
-    private Optional<OverviewInput.MissingLink> link(Peer peer) {
-        return stages.discovery()
-                .view()
-                .detour(peer.node())
-                .filter(via -> stages.peers().fleet().of(via).filter(Peer::up).isPresent())
-                .map(via -> new OverviewInput.MissingLink(via.value(), true))
-                .or(() -> peer.heardOnlyBy().map(via -> new OverviewInput.MissingLink(via.value(), false)));
-    }
-
-    private static OverviewInput.Contact contact(Peer peer) {
-        if (peer.contact() == Peer.Contact.DOWN) {
-            return OverviewInput.Contact.SILENT;
-        }
-        return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
-                ? OverviewInput.Contact.ANSWERS
-                : OverviewInput.Contact.DOUBTFUL;
-    }
-
-    private TraefikProbeRateLimiters rateLimiters() {
-        return stages.discovery().links().reachability().rateLimiters();
+        return new OverviewInput.OfNode(
+                name.value(),
+                sidecar.contact(),
+                sidecar.since(),
+                sidecar.fault(),
+                sidecar.deadProxies(),
+                away,
+                sidecar.link(),
+                found.edges
+                        .filter(edges -> edges.of(name).responsiveness() == TraefikResponsiveness.SLOW)
+                        .isPresent(),
+                away || healthTracker.isolation().isPresent() ? "" : found.dnsRemedy.apply(name));
     }
 }

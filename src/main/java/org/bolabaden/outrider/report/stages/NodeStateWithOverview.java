@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
 public record NodeStateWithOverview(NodeState state, Overview overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */
-    HistoryRecordingStage.Sample sample(
+    public HistoryRecordingStage.Sample sample(
             Function<BackendId, Optional<Integer>> responseMicros, Function<BackendId, ResponseTimes> totals) {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
         state.health().forEach((backend, health) -> {

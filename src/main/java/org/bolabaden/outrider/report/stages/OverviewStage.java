@@ -1,32 +1,22 @@
 package org.bolabaden.outrider.report.stages;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.routes.RouteHealthReport;
-import org.bolabaden.outrider.report.overview.ContainerLogsRemedy;
 import org.bolabaden.outrider.report.overview.CrashLoops;
 import org.bolabaden.outrider.report.overview.DryRunWording;
 import org.bolabaden.outrider.report.overview.LatestOverview;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.overview.RedeployAlertSuppression;
-import org.bolabaden.outrider.report.overview.RedeployGraceTimers;
-import org.bolabaden.outrider.report.overview.SitesBeingRedeployed;
-import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.report.overview.OverviewAmendment;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
@@ -48,21 +38,34 @@ public final class OverviewStage implements Stage {
     private static final int SHARE = 50;
     private static final Duration MAX_REST = Duration.ofSeconds(5);
 
-    private final Supplier<Stages> stages;
+    private final Supplier<NodeState> states;
+    private final List<OverviewAmendment> amendments;
+    private final UnaryOperator<Overview> dated;
     private final LatestOverview published;
     private final PeriodicWorker worker;
     private final AtomicBoolean requested = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
-    // These four are written under this object's lock.
+    // These three are written under this object's lock.
     private volatile @Nullable NodeStateWithOverview last;
     private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
-    private RedeployGraceTimers updates = RedeployGraceTimers.NONE;
+
     private volatile Deadline stale = Deadline.after(MAX_AGE);
 
-    /** Creates the stage, which asks for the other stages only once it has started. */
-    public OverviewStage(Supplier<Stages> stages, LatestOverview published, EventLog events) {
-        this.stages = stages;
+    /**
+     * Creates the stage, which reads no state before it has started.
+     *
+     * @param dated gives each cause the time at which it was first seen
+     */
+    public OverviewStage(
+            Supplier<NodeState> states,
+            List<OverviewAmendment> amendments,
+            UnaryOperator<Overview> dated,
+            LatestOverview published,
+            EventLog events) {
+        this.states = states;
+        this.amendments = amendments;
+        this.dated = dated;
         this.published = published;
         this.worker = new PeriodicWorker(
                 "verdict",
@@ -129,46 +132,19 @@ public final class OverviewStage implements Stage {
 
     private NodeStateWithOverview judgeNow() {
         stale = Deadline.after(MAX_AGE);
-        Stages all = stages.get();
-        NodeState state = new NodeStateCollector(all).read();
-        List<RouteHealthReport> reports =
-                new ArrayList<>(all.peers().fleet().healthyRoutes().values());
-        reports.add(all.discovery().healthyRoutes().routes());
-        updates = updates.withAnnounced(SitesBeingRedeployed.of(state.plan(), reports), state.now());
-        Set<String> held = all.drains().holds().inForce().stream()
-                .flatMap(hold -> hold.held().stream())
-                .map(ServiceName::value)
-                .collect(Collectors.toSet());
-        Set<String> excused = new HashSet<>(updates.excused(state.now()));
-        excused.addAll(held);
-        Overview present = Overview.of(state, excused)
-                .with(cause -> cause.kind() == CauseKind.UPDATING && held.contains(cause.subject())
-                        ? cause.worded(RedeployAlertSuppression.REQUESTS_WAIT, cause.why())
-                        : cause);
-        updates = updates.after(present, state.now());
-        loops = loops.after(present, state.now());
-        Overview withRemedies = DryRunWording.inHeadline(loops.addedTo(present)).with(remedy(all)::addedTo);
-        return new NodeStateWithOverview(state, published.publish(all.history().dated(withRemedies)));
-    }
-
-    private static ContainerLogsRemedy remedy(Stages all) {
-        Map<NodeName, ContainerLogsRemedy.OfNode> nodes = new HashMap<>();
-        Map<NodeName, RouteHealthReport> reports = all.peers().fleet().healthyRoutes();
-        all.peers()
-                .fleet()
-                .all()
-                .forEach(peer -> peer.lastReport()
-                        .ifPresent(report -> nodes.put(
-                                peer.node(),
-                                new ContainerLogsRemedy.OfNode(
-                                        report.containerNames(),
-                                        reports.getOrDefault(peer.node(), RouteHealthReport.NONE)))));
-        nodes.put(
-                all.services().nameOf(all.settings().node()),
-                new ContainerLogsRemedy.OfNode(
-                        all.discovery().view().serviceContainers(),
-                        all.discovery().healthyRoutes().routes()));
-        return new ContainerLogsRemedy(nodes);
+        NodeState state = states.get();
+        Set<String> excused = new HashSet<>();
+        amendments.forEach(amendment -> excused.addAll(amendment.excused(state)));
+        Overview overview = Overview.of(state, excused);
+        for (OverviewAmendment amendment : amendments) {
+            overview = amendment.judged(overview, state.now());
+        }
+        loops = loops.after(overview, state.now());
+        overview = DryRunWording.inHeadline(loops.addedTo(overview));
+        for (OverviewAmendment amendment : amendments) {
+            overview = amendment.withRemedies(overview);
+        }
+        return new NodeStateWithOverview(state, published.publish(dated.apply(overview)));
     }
 
     @Override

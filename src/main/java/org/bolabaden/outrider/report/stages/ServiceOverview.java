@@ -1,9 +1,13 @@
 package org.bolabaden.outrider.report.stages;
 
+import io.quarkus.arc.All;
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.overview.NodeState;
 import org.bolabaden.outrider.report.overview.PathObservation;
@@ -13,22 +17,46 @@ import org.bolabaden.outrider.report.overview.PathObservation;
  * anew only if something is wrong with the service, or has changed for it. What concerns other services may then be
  * some seconds old.
  */
+@Singleton
 public final class ServiceOverview {
     // The history has the node judged more often than this.
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
-    private ServiceOverview() {}
-
-    public static NodeStateWithOverview of(ServicePlan service, Stages stages) {
-        return stages.overviewStage()
-                .lastJudged()
-                .filter(last -> stages.services().isLarge() && stillHolds(last, service, stages))
-                .flatMap(last ->
-                        withPassingRequests(last, service.service().name().value(), stages))
-                .orElseGet(stages.overviewStage()::judge);
+    /** A feature that sends requests through this node's proxies. */
+    @FunctionalInterface
+    public interface RequestPaths {
+        List<PathObservation> observations();
     }
 
-    private static boolean stillHolds(NodeStateWithOverview last, ServicePlan service, Stages stages) {
+    private final RunningConfiguration configuration;
+    private final LocalHaproxy localHaproxy;
+    private final ProxyWatch proxyWatch;
+    private final OverviewStage overviewStage;
+    private final List<RequestPaths> requestPaths;
+
+    ServiceOverview(
+            LocalHaproxy localHaproxy,
+            ProxyWatch proxyWatch,
+            OverviewStage overviewStage,
+            @All List<RequestPaths> requestPaths,
+            RunningConfiguration configuration) {
+        this.configuration = configuration;
+        this.localHaproxy = localHaproxy;
+        this.proxyWatch = proxyWatch;
+        this.overviewStage = overviewStage;
+        this.requestPaths = requestPaths;
+    }
+
+    public NodeStateWithOverview of(ServicePlan service) {
+        return overviewStage
+                .lastJudged()
+                .filter(last -> configuration.services().isLarge() && stillHolds(last, service))
+                .flatMap(last ->
+                        withPassingRequests(last, service.service().name().value()))
+                .orElseGet(overviewStage::judge);
+    }
+
+    private boolean stillHolds(NodeStateWithOverview last, ServicePlan service) {
         NodeState then = last.state();
         String name = service.service().name().value();
         return Duration.between(then.now(), Instant.now()).abs().compareTo(MAX_AGE) < 0
@@ -37,14 +65,17 @@ public final class ServiceOverview {
                         .noneMatch(cause -> cause.down().contains(name)
                                 || cause.about().service().equals(Optional.of(name)))
                 && service.equals(then.plan().services().get(service.service().name()))
-                && stages.deadProxies().isEmpty()
-                && stages.proxies().served(service).equals(then.proxies().served(service));
+                && proxyWatch.dead().isEmpty()
+                && localHaproxy.proxies().served(service).equals(then.proxies().served(service));
     }
 
     /** Returns the state with the service's latest requests; empty unless they all pass or are as they were. */
-    private static Optional<NodeStateWithOverview> withPassingRequests(
-            NodeStateWithOverview last, String name, Stages stages) {
-        List<PathObservation> now = named(name, stages.frontDoor().observations());
+    private Optional<NodeStateWithOverview> withPassingRequests(NodeStateWithOverview last, String name) {
+        List<PathObservation> now = named(
+                name,
+                requestPaths.stream()
+                        .flatMap(paths -> paths.observations().stream())
+                        .toList());
         List<PathObservation> then =
                 named(name, last.state().proxyObservations().paths());
         boolean passes =

@@ -1,4 +1,4 @@
-/** Gives the HTTP interface, the watchdogs and operators' commands access to the running stages. It decides nothing. */
+/** Reads the core's stages and the features' findings into the state from which the overview is judged. */
 @NullMarked
 package org.bolabaden.outrider.report.stages;
 

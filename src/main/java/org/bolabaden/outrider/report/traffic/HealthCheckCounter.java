@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /** Counts this node's checks: those that failed, and those that an owner's Traefik takes for clients. Never blocks. */
@@ -87,10 +87,6 @@ public final class HealthCheckCounter {
         if (result.failure().isPresent() && !result.failure().get().isAbsence()) {
             failures.merge(backend.id().service(), 1L, Long::sum);
         }
-    }
-
-    ProbeRequestCountExchange exchange() {
-        return exchange;
     }
 
     long failures(ServiceName service) {

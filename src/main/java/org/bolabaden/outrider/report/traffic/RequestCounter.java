@@ -5,18 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
-import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -33,25 +27,19 @@ public final class RequestCounter implements MetricsWriter.Source {
 
     private final Inputs inputs;
 
-    // The next two fields are guarded by this object's lock.
-    private final TraefikClientRequestCounter traefikClients = new TraefikClientRequestCounter();
+    // This field is guarded by this object's lock.
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
     private volatile Deadline traefikRests = Deadline.now();
 
     /**
      * The sources of the counter.
-     *
-     * @param routers Traefik's configuration apart from Outrider's
-     * @param lastCheck the result of each backend's last check
      */
     public record Inputs(
             Supplier<Registry> registry,
             Optional<HaproxyRequestCounter> haproxy,
-            TraefikMetricsExporter traefik,
-            Supplier<Optional<TraefikConfig>> routers,
-            HealthCheckCounter checks,
-            Function<BackendId, Optional<ProbeResult>> lastCheck) {}
+            EdgeRequests traefik,
+            HealthCheckCounter checks) {}
 
     public RequestCounter(Inputs inputs) {
         this.inputs = inputs;
@@ -89,7 +77,7 @@ public final class RequestCounter implements MetricsWriter.Source {
                 totals.merge(service, inputs.checks().atHaproxy.without(service, counted.grown()), RequestCounts::plus);
             }
         });
-        ofTraefik(registry).forEach((service, grown) -> {
+        inputs.traefik().grown(registry).forEach((service, grown) -> {
             totals.merge(service, inputs.checks().atTraefik.without(service, grown), RequestCounts::plus);
             traefikRests = Deadline.after(BUSY);
         });
@@ -104,25 +92,5 @@ public final class RequestCounter implements MetricsWriter.Source {
                         Optional.ofNullable(haproxy.get(service.name())),
                         traefik && service.section() == RegistrySection.HTTP))
                 .toList();
-    }
-
-    private Map<ServiceName, RequestCounts> ofTraefik(Registry registry) {
-        return traefikClients.next(new TraefikClientRequestCounter.Input(
-                registry,
-                inputs.routers().get(),
-                inputs.traefik().takeGrowth(),
-                inputs.traefik().changedAt(),
-                inputs.checks().exchange().take(),
-                service -> isUnserved(registry, service),
-                System.nanoTime()));
-    }
-
-    /** Returns true if no other node's Traefik has answered its last check from a router of the service. */
-    private boolean isUnserved(Registry registry, ServiceName name) {
-        return registry.service(name).stream()
-                .flatMap(service -> service.backends().stream())
-                .filter(backend -> !backend.local())
-                .flatMap(backend -> inputs.lastCheck().apply(backend.id()).stream())
-                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != HopHeaders.ABSENT));
     }
 }

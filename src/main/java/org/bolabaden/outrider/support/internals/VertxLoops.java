@@ -46,4 +46,9 @@ public final class VertxLoops {
     public static <T> void emit(Context context, T value, Handler<T> handler) {
         ((ContextInternal) context).emit(value, handler);
     }
+
+    /** Ends the thread with which Vert.x looks for blocked threads of its own. */
+    public static void stopCheckingThreads(Vertx vertx) {
+        ((VertxInternal) vertx).blockedThreadChecker().close();
+    }
 }

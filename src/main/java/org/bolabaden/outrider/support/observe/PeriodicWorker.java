@@ -39,6 +39,7 @@ public final class PeriodicWorker implements AutoCloseable {
     private final ThreadHeartbeat heartbeat;
     private final long beatNanos;
     private final Semaphore signal = new Semaphore(0);
+    private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicBoolean changed = new AtomicBoolean(true);
     private final UnaryOperator<Duration> rest;
@@ -84,9 +85,15 @@ public final class PeriodicWorker implements AutoCloseable {
         this.beatNanos = Math.max(1, maxIteration.toNanos() / 4);
     }
 
-    /** Starts the worker's thread. Call it once. */
+    /** Starts the worker's thread, unless it was started or stopped before. */
     public void start() {
-        thread.start();
+        if (!closed && !started.getAndSet(true)) {
+            thread.start();
+        }
+    }
+
+    public boolean isStarted() {
+        return started.get();
     }
 
     /**

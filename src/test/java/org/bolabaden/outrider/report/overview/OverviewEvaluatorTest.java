@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.features.redeploy.RedeployGraceTimers;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.ContainerUpdatePhase;
 import org.bolabaden.outrider.fleet.gone.GoneServices;

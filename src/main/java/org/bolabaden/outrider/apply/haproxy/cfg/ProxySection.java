@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
-import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
 
 /**
  * A section of a haproxy.cfg.

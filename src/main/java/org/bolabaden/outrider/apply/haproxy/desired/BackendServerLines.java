@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
-import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
+import org.bolabaden.outrider.apply.haproxy.cfg.ConfigLineTokenizer;
+import org.bolabaden.outrider.apply.haproxy.cfg.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 

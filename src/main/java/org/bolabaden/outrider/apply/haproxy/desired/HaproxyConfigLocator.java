@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.BackendSettings;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.config.registry.settings.RenderedFileHeader;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -179,7 +179,7 @@ public final class HaproxyConfigLocator {
             for (Path file : files(named)) {
                 String one = new String(FileContent.of(file).bytes(), StandardCharsets.ISO_8859_1);
                 text.append(one).append('\n');
-                if (!OutputCheck.isOurs(one) && !outputs.contains(file)) {
+                if (!RenderedFileHeader.isOurs(one) && !outputs.contains(file)) {
                     ours = false;
                     // The change time is used, because a file that was moved here keeps its older modification time.
                     changed |= ((FileTime) Files.getAttribute(file, "unix:ctime"))

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.files;
 
 import java.time.Instant;
 import java.util.List;
+import org.bolabaden.outrider.apply.haproxy.cfg.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;

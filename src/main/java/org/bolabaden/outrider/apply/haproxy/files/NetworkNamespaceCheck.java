@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.cfg.BindAddress;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.process.SocketOwners;
 

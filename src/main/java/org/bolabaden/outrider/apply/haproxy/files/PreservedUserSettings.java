@@ -9,10 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.haproxy.cfg.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
+import org.bolabaden.outrider.config.registry.settings.RenderedFileHeader;
 
 /**
  * Keeps the settings of a user's haproxy.cfg when a rendering replaces the file: {@code global} (the workers' user,
@@ -58,7 +59,7 @@ final class PreservedUserSettings {
     }
 
     private static boolean isSource(String text) {
-        return !OutputCheck.isOurs(text) || hasPart(text);
+        return !RenderedFileHeader.isOurs(text) || hasPart(text);
     }
 
     private static boolean hasPart(String text) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.cfg.BindAddress;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.process.SocketOwners;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.files.HandWrittenConfigSections;
+import org.bolabaden.outrider.apply.haproxy.cfg.HandWrittenConfigSections;
 import org.bolabaden.outrider.apply.haproxy.socket.ResponseTableCursor;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 

@@ -71,7 +71,7 @@ public final class HaproxyRequestCounter {
     }
 
     /** Reads HAProxy's counters now, if it answered last time. Blocks for a second at most. */
-    void read() {
+    public void read() {
         if (reconcileLoop.reading().statistics().isEmpty()) {
             return;
         }

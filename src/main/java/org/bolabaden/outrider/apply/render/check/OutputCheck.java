@@ -18,7 +18,7 @@ public interface OutputCheck {
 
     /**
      * Returns the named definitions that a file has and its replacement lacks, in the file's order, such as
-     * {@code frontend stats}. For a file that Outrider wrote (see {@link #isOurs}), returns only those that a user must
+     * {@code frontend stats}. For a file that Outrider wrote (see {@link RenderedFileHeader}), returns only those that a user must
      * have added.
      */
     default List<String> lost(String before, String after) {
@@ -36,13 +36,5 @@ public interface OutputCheck {
     /** Returns true if a file differs from the text that Outrider wrote only in the user's part. */
     default boolean sameButForUsersPart(String written, String file) {
         return false;
-    }
-
-    /**
-     * Returns true if the text begins with the header of a built-in template. That identifies Outrider's file even if
-     * the saved state is lost.
-     */
-    static boolean isOurs(String text) {
-        return text.stripLeading().startsWith("# Rendered by Outrider from ");
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.config.registry.settings.RenderedFileHeader;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /**
@@ -154,7 +155,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
 
     @Override
     public List<String> lost(String before, String after) {
-        if (OutputCheck.isOurs(before)) {
+        if (RenderedFileHeader.isOurs(before)) {
             return List.of();
         }
         Set<String> lost = names(before);

@@ -42,7 +42,6 @@ public final class RegistryReplicationStage implements Stage {
     private final RegistryVersionFetcher fetcher;
     private final PeriodicWorker worker;
     private volatile Optional<String> fault = Optional.empty();
-    private boolean working;
 
     /**
      * Creates the stage without contacting any peer.
@@ -83,8 +82,7 @@ public final class RegistryReplicationStage implements Stage {
 
     /** Starts or wakes the thread after distribution.yaml may have changed. */
     public synchronized void reconsider() {
-        if (!working && enabled.getAsBoolean()) {
-            working = true;
+        if (enabled.getAsBoolean()) {
             worker.start();
         }
         worker.endRest();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.PassedSite;
 
 /**
  * The copies of a passthrough name that this node is to serve, for the overview and for drains.
@@ -29,9 +30,10 @@ public record PassthroughCopies(
      * @param inUse whether a drain must still wait for this node's Traefik
      */
     public record Copy(
-            NodeName node, BackendVerdict.Status status, boolean drained, boolean chosen, boolean inUse, String why) {
+            NodeName node, BackendVerdict.Status status, boolean drained, boolean chosen, boolean inUse, String why)
+            implements PassedSite.Copy {
 
-        /** Returns true if this node's connections for the name reach this copy. */
+        @Override
         public boolean serves() {
             return chosen && status == BackendVerdict.Status.UP;
         }

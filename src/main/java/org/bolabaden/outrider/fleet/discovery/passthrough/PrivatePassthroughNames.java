@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.support.names.PrivateNames;
 
 /** Says which owners of a passthrough name only private clients may reach by this node. Pure. */
 public record PrivatePassthroughNames(FleetExposure exposure, DiscoveryRules rules) {
@@ -40,7 +41,7 @@ public record PrivatePassthroughNames(FleetExposure exposure, DiscoveryRules rul
                 .anyMatch(route -> route.copyPolicy().takesTurns()
                         || route.copyPolicy().isSingle()
                         || route.name().port() != PassthroughName.CLIENTS
-                        || FleetExposure.isPrivateName(route.name().host()));
+                        || PrivateNames.isPrivateName(route.name().host()));
         return staysPublic && !needsAll ? open : others;
     }
 }

@@ -11,6 +11,7 @@ import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.bolabaden.outrider.support.http.PeerRoutes;
 
 /**
  * One side of the exchange in which a certificate's private key goes from one node to another. Used once; free of I/O.
@@ -22,13 +23,13 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class EncryptedKeyExchange {
     /** The path at which a peer serves a certificate; the fingerprint is appended to it. */
-    public static final String PATH = "/api/v1/local/certificates/";
+    public static final String PATH = PeerRoutes.CERTIFICATES;
 
     /**
      * The URL path at which a peer serves its registry, encrypted like a certificate. {@link #keyOf} is given this path
      * in place of a certificate's fingerprint.
      */
-    public static final String REGISTRY = "/api/v1/local/registry";
+    public static final String REGISTRY = PeerRoutes.REGISTRY;
 
     /** The HTTP header with the requesting node's public X25519 key. */
     public static final String HEADER = "X-Outrider-Key";

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
+import org.bolabaden.outrider.plan.PassedSite;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -30,8 +31,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param service has one backend for each copy, in the same order
  */
-public record PassthroughService(Service service, PassthroughCopies copies) {
-
+public record PassthroughService(Service service, PassthroughCopies copies) implements PassedSite {
     /**
      * Names the passthrough names.
      *
@@ -76,7 +76,17 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
                 copies);
     }
 
-    /** Returns each backend with the state of its copy. */
+    @Override
+    public String host() {
+        return copies.name().host();
+    }
+
+    @Override
+    public int port() {
+        return copies.name().port();
+    }
+
+    @Override
     public Map<Backend, PassthroughCopies.Copy> byBackend() {
         Map<Backend, PassthroughCopies.Copy> states = new LinkedHashMap<>();
         for (int at = 0; at < copies.all().size(); at++) {
@@ -91,7 +101,7 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
                 .anyMatch(copy -> !copy.getKey().local() && copy.getValue().serves());
     }
 
-    /** Returns true if the text is the service's name, its host, or its host and port. */
+    @Override
     public boolean isCalled(String text) {
         return service.isCalled(text)
                 || copies.name().host().equalsIgnoreCase(text)

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredServicesMergeResult;
 import org.bolabaden.outrider.fleet.ownership.FleetExposure;
+import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**
  * Keeps clients on the internet from the copies that {@link FleetExposure} withholds. Pure.
@@ -85,7 +86,7 @@ public record PrivateSiteApplier(FleetExposure exposure, HopChoices hops) {
     }
 
     private static boolean hasPrivateNames(Service service) {
-        return hosts(service).allMatch(FleetExposure::isPrivateName);
+        return hosts(service).allMatch(PrivateNames::isPrivateName);
     }
 
     private static Stream<String> hosts(Service service) {

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.fleet.ownership.FleetExposure;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
+import org.bolabaden.outrider.support.names.PrivateNames;
 
 /**
  * Names the sites that public nodes keep from the internet although no owner has asked for that, with the line that
@@ -40,7 +41,7 @@ public record PrivateSiteNotes(
                         .isPresent())
                 .limit(1)
                 .flatMap(entry -> Stream.concat(labelled(node), listed(node))
-                        .filter(host -> !FleetExposure.isPrivateName(host) && entry.withholds(node, host)))
+                        .filter(host -> !PrivateNames.isPrivateName(host) && entry.withholds(node, host)))
                 .distinct()
                 .sorted()
                 .toList();
@@ -95,7 +96,7 @@ public record PrivateSiteNotes(
 
     private boolean isClosedAt(FleetExposure there, NodeName owner, PassthroughName name) {
         return !there.self().equals(owner)
-                && !FleetExposure.isPrivateName(name.host())
+                && !PrivateNames.isPrivateName(name.host())
                 && there.isFurtherPortClosed(owner, name.host(), registry.discovery());
     }
 

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.support.process.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +27,10 @@ public class CallerResolver {
 
     private static final String UNKNOWN_USER = "the kernel does not tell its user";
 
-    private final Stages stages;
+    private final RunningConfiguration configuration;
 
-    CallerResolver(Stages stages) {
-        this.stages = stages;
+    CallerResolver(RunningConfiguration configuration) {
+        this.configuration = configuration;
     }
 
     /** Returns whether the request came over the command socket. This is cheap, and safe on any thread. */
@@ -40,7 +40,7 @@ public class CallerResolver {
     }
 
     /** Returns the client's address, as it is used in messages and limits. */
-    static String address(HttpServerRequest request) {
+    public static String address(HttpServerRequest request) {
         SocketAddress remote = request.remoteAddress();
         String address = remote == null ? null : remote.hostAddress();
         return address == null ? "unknown" : address;
@@ -53,7 +53,7 @@ public class CallerResolver {
     public boolean isMonitorHere(HttpServerRequest request) {
         return SameOriginCheck.isLoopback(address(request))
                 && ProxiedRequestDetector.ofMonitor(
-                                request, stages.settings().api().listen())
+                                request, configuration.settings().api().listen())
                         .isEmpty();
     }
 
@@ -68,7 +68,7 @@ public class CallerResolver {
         if (!SameOriginCheck.isLoopback(address(request))) {
             return new Caller.Elsewhere();
         }
-        return ProxiedRequestDetector.of(request, stages.settings().api().listen())
+        return ProxiedRequestDetector.of(request, configuration.settings().api().listen())
                 .or(() -> owner(request))
                 .<Caller>map(Caller.Stranger::new)
                 .orElseGet(Caller.InPerson::new);

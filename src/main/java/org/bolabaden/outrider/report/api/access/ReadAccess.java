@@ -16,11 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.peers.auth.EncryptedKeyExchange;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.http.PeerRoutes;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,7 @@ public class ReadAccess {
             Set.of(HttpMethod.PUT, HttpMethod.POST, HttpMethod.DELETE, HttpMethod.PATCH);
 
     private final Vertx vertx;
-    private final Stages stages;
+    private final RunningConfiguration configuration;
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private CachedTokens known = new CachedTokens(List.of(), List.of(), Optional.empty(), Deadline.now());
@@ -64,9 +63,9 @@ public class ReadAccess {
     /** The status and message for a client that may not read. */
     public record Refusal(int status, String detail) {}
 
-    ReadAccess(Vertx vertx, Stages stages, TokenCheck tokens, ConnectionTimeouts connections) {
+    ReadAccess(Vertx vertx, RunningConfiguration configuration, TokenCheck tokens, ConnectionTimeouts connections) {
         this.vertx = vertx;
-        this.stages = stages;
+        this.configuration = configuration;
         this.tokens = tokens;
         this.connections = connections;
     }
@@ -74,7 +73,7 @@ public class ReadAccess {
     /** Decides whether a request may continue. Call it on the request's event loop. */
     public void decide(RoutingContext context, Runnable allowed, Consumer<Refusal> refused) {
         HttpServerRequest request = context.request();
-        NodeSettings.Api api = stages.settings().api();
+        NodeSettings.Api api = configuration.settings().api();
         if (api.readTokenFile().isEmpty() || CallerResolver.isOperator(request) || hasOwnAccessControl(context)) {
             allowed.run();
             return;
@@ -105,7 +104,7 @@ public class ReadAccess {
      */
     private boolean hasOwnAccessControl(RoutingContext context) {
         HttpServerRequest request = context.request();
-        NodeSettings settings = stages.settings();
+        NodeSettings settings = configuration.settings();
         boolean knowsPeers = settings.peers().tokenFile().isPresent()
                 || settings.api().tls().flatMap(NodeSettings.ApiTls::clientCa).isPresent();
         boolean change = CHANGES.contains(request.method());
@@ -119,9 +118,9 @@ public class ReadAccess {
                                 || path.startsWith("/api/v1/redeploys/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
-                        : (knowsPeers && path.equals(NodeReportJson.PATH))
-                                || path.startsWith(EncryptedKeyExchange.PATH)
-                                || path.equals(EncryptedKeyExchange.REGISTRY));
+                        : (knowsPeers && path.equals(PeerRoutes.REPORT))
+                                || path.startsWith(PeerRoutes.CERTIFICATES)
+                                || path.equals(PeerRoutes.REGISTRY));
     }
 
     private void accept(HttpServerRequest request, Runnable allowed) {

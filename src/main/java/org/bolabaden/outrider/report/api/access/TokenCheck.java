@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
@@ -19,17 +19,17 @@ import org.bolabaden.outrider.support.secret.SecretFile;
  * the operator or a peer may share that address with other clients.
  */
 @ApplicationScoped
-class TokenCheck {
+public class TokenCheck {
     private static final Duration REPORT_AGAIN = Duration.ofMinutes(1);
     private static final int MAX_TOKEN = 4_096;
 
-    private final Stages stages;
+    private final EventLog eventLog;
     private final ConnectionTimeouts connections;
     private final WrongTokenRateLimit attempts = new WrongTokenRateLimit();
     private Instant unreadableReportedAt = Instant.EPOCH;
 
-    TokenCheck(Stages stages, ConnectionTimeouts connections) {
-        this.stages = stages;
+    TokenCheck(EventLog eventLog, ConnectionTimeouts connections) {
+        this.eventLog = eventLog;
         this.connections = connections;
     }
 
@@ -43,7 +43,7 @@ class TokenCheck {
      * @throws TooManyWrongTokensException when the token is wrong, and too many wrong ones came before
      * @throws ForbiddenException when the file cannot be read
      */
-    void require(Path file, HttpServerRequest request, String unreadableMeans, String remedy) {
+    public void require(Path file, HttpServerRequest request, String unreadableMeans, String remedy) {
         BearerToken token;
         try {
             token = read(file);
@@ -73,27 +73,26 @@ class TokenCheck {
     }
 
     /** Counts a wrong token, and returns whether its address had already sent too many. */
-    boolean isOneTooMany(HttpServerRequest request) {
+    public boolean isOneTooMany(HttpServerRequest request) {
         String caller = CallerResolver.address(request);
         Instant now = Instant.now();
         if (attempts.isExhausted(caller, now)) {
             return true;
         }
         if (attempts.failed(caller, now)) {
-            stages.events()
-                    .emit(Event.warn("authentication_throttled")
-                            .reason(caller + " sent " + WrongTokenRateLimit.AT_ONCE
-                                    + " wrong tokens within a minute; the right one is still accepted"));
+            eventLog.emit(Event.warn("authentication_throttled")
+                    .reason(caller + " sent " + WrongTokenRateLimit.AT_ONCE
+                            + " wrong tokens within a minute; the right one is still accepted"));
         }
         return false;
     }
 
     /** Emits an event that a token file cannot be read, at most once a minute. */
-    synchronized void unreadable(IOException why) {
+    public synchronized void unreadable(IOException why) {
         Instant now = Instant.now();
         if (now.isAfter(unreadableReportedAt.plus(REPORT_AGAIN))) {
             unreadableReportedAt = now;
-            stages.events().emit(Event.warn("token_unreadable").reason(String.valueOf(why.getMessage())));
+            eventLog.emit(Event.warn("token_unreadable").reason(String.valueOf(why.getMessage())));
         }
     }
 }

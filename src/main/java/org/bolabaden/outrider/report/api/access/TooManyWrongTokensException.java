@@ -16,7 +16,7 @@ public final class TooManyWrongTokensException extends ClientErrorException {
      *
      * @param atOnce whether to answer without a pause, because other requests would have to wait for it too
      */
-    TooManyWrongTokensException(String address, boolean atOnce) {
+    public TooManyWrongTokensException(String address, boolean atOnce) {
         super(words(address), STATUS);
         this.atOnce = atOnce;
     }

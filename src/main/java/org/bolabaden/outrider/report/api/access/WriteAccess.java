@@ -6,7 +6,7 @@ import jakarta.ws.rs.ForbiddenException;
 import jakarta.ws.rs.NotAuthorizedException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 
 /**
  * Decides who may make changes. The operator on the command socket always may. If a token is configured, any client
@@ -15,12 +15,12 @@ import org.bolabaden.outrider.report.stages.Stages;
  */
 @ApplicationScoped
 public class WriteAccess {
-    private final Stages stages;
+    private final RunningConfiguration configuration;
     private final TokenCheck tokens;
     private final CallerResolver callers;
 
-    WriteAccess(Stages stages, TokenCheck tokens, CallerResolver callers) {
-        this.stages = stages;
+    WriteAccess(RunningConfiguration configuration, TokenCheck tokens, CallerResolver callers) {
+        this.configuration = configuration;
         this.tokens = tokens;
         this.callers = callers;
     }
@@ -36,14 +36,14 @@ public class WriteAccess {
         if (CallerResolver.isOperator(request)) {
             return;
         }
-        Optional<Path> file = stages.settings().api().tokenFile();
+        Optional<Path> file = configuration.settings().api().tokenFile();
         if (file.isPresent()) {
             tokens.require(
                     file.get(),
                     request,
                     "the sidecar cannot read api.token_file, so it refuses every change: look at its log",
                     "a change needs a token: send 'Authorization: Bearer TOKEN' with the one in api.token_file");
-        } else if (stages.settings().api().hosts().isEmpty()) {
+        } else if (configuration.settings().api().hosts().isEmpty()) {
             requireInPerson(request);
         } else {
             // A reverse proxy that runs as root and adds no header looks like the operator.

@@ -6,10 +6,15 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.report.stages.Stages;
+import java.util.function.Function;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Answers the {@code agent-check} of remote HAProxy instances, so that a load balancer in front follows this node's
@@ -23,26 +28,34 @@ public final class AgentCheckServer implements AutoCloseable {
     private static final int IDLE_SECONDS = 5;
 
     private final Vertx vertx;
-    private final Stages stages;
+    private final Function<String, Optional<String>> replies;
     private final NetServer server;
 
-    private AgentCheckServer(Vertx vertx, Stages stages) {
+    private AgentCheckServer(Vertx vertx, Function<String, Optional<String>> replies) {
         this.vertx = vertx;
-        this.stages = stages;
+        this.replies = replies;
         this.server = vertx.createNetServer(
                         new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
                 .connectHandler(this::accept);
     }
 
     /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
-    public static AgentCheckServer start(Vertx vertx, Endpoint listen, Stages stages) {
-        AgentCheckServer check = new AgentCheckServer(vertx, stages);
+    public static AgentCheckServer start(
+            Vertx vertx,
+            Endpoint listen,
+            RunningConfiguration configuration,
+            LatestPlan plans,
+            DrainManager drains,
+            EventSink events) {
+        AgentCheckServer check = new AgentCheckServer(
+                vertx,
+                request -> AgentCheckReply.to(
+                        request, configuration.settings().node(), plans.expected(), drains.inForce()));
         check.server
                 .listen(listen.port(), listen.host())
-                .onFailure(taken -> stages.events()
-                        .emit(Event.warn("agent_check_failed")
-                                .reason("api.agent_check: cannot listen on " + listen + ": " + taken.getMessage()
-                                        + "; free that port and restart Outrider")));
+                .onFailure(taken -> events.emit(Event.warn("agent_check_failed")
+                        .reason("api.agent_check: cannot listen on " + listen + ": " + taken.getMessage()
+                                + "; free that port and restart Outrider")));
         return check;
     }
 
@@ -61,11 +74,7 @@ public final class AgentCheckServer implements AutoCloseable {
     }
 
     private void respond(NetSocket socket, Buffer request) {
-        AgentCheckReply.to(
-                        request.toString(StandardCharsets.UTF_8),
-                        stages.settings().node(),
-                        stages.plan(),
-                        stages.drains().inForce())
+        replies.apply(request.toString(StandardCharsets.UTF_8))
                 .ifPresentOrElse(reply -> socket.write(reply).onComplete(done -> socket.close()), () -> socket.close());
     }
 

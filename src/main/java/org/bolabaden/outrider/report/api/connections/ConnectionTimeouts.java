@@ -15,7 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.support.http.PeerRoutes;
 import org.bolabaden.outrider.support.internals.VertxHttpInternals;
 import org.bolabaden.outrider.support.observe.TimerCoalescer;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +152,7 @@ public class ConnectionTimeouts {
     }
 
     private static boolean isOfPeer(HttpServerRequest request) {
-        return NodeReportJson.PATH.equals(request.path());
+        return PeerRoutes.REPORT.equals(request.path());
     }
 
     /** Begins to track a new connection. */

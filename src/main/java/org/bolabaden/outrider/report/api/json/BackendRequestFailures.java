@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -44,13 +43,5 @@ final class BackendRequestFailures {
                         .map(fault -> fault.fault().why())
                         .findFirst())
                 .or(() -> Optional.ofNullable(serving ? ofServices.get(service) : null));
-    }
-
-    /** A node that has ejected its copy passes the clients on, so the other nodes' checks of that copy pass. */
-    static Optional<String> ejection(BackendId backend, NodeReport owner) {
-        return owner.ejected().contains(backend.service().value())
-                ? Optional.of(owner.node() + " has ejected this copy, because requests fail there but"
-                        + " succeed at another copy")
-                : Optional.empty();
     }
 }

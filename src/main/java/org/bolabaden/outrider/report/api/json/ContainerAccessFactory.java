@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Makes the {@link ContainerAccess} of services for one response. It looks at the host only if a service has a port.
  * Not thread-safe.
  */
-final class ContainerAccessFactory {
+public final class ContainerAccessFactory {
     /** The kinds of cause that lie between a container and a service that runs. */
     private static final Set<CauseKind> ON_THE_PATH =
             Set.of(CauseKind.HELD_PORT, CauseKind.CLOSED_PORT, CauseKind.OWN_PORT, CauseKind.NAME);
@@ -35,9 +35,9 @@ final class ContainerAccessFactory {
 
     private record HostFaults(Optional<ContainerAccess.Fault> unbound, List<Cause> causes) {}
 
-    ContainerAccessFactory(Stages stages, Supplier<Overview> overview) {
+    public ContainerAccessFactory(NodeSettings settings, Supplier<Overview> overview) {
         this(
-                stages.settings().haproxy().tcpBind(),
+                settings.haproxy().tcpBind(),
                 ContainerAccessFactory::docker0,
                 () -> overview.get().causes());
     }
@@ -50,7 +50,7 @@ final class ContainerAccessFactory {
     }
 
     /** Returns empty for a service without a port of its own. */
-    Optional<ContainerAccess> of(Service service) {
+    public Optional<ContainerAccess> of(Service service) {
         if (service.port().isEmpty()) {
             return Optional.empty();
         }

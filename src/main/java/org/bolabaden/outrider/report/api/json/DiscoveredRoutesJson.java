@@ -2,21 +2,12 @@ package org.bolabaden.outrider.report.api.json;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.AuthMiddlewarePresence;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.RegistryLabelDrift;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughStatus;
-import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.TraefikRuleRedactor;
 
 /**
@@ -158,108 +149,8 @@ public final class DiscoveredRoutesJson {
      */
     public record Home(String router, String rule, String reason) {}
 
-    public static Discovered discovered(Stages stages) {
-        DiscoveryStatus status = stages.discovery().view().status();
-        return new Discovered(
-                status.on(),
-                status.fault(),
-                stages.services().services().values().stream()
-                        .flatMap(service -> route(service).stream())
-                        .toList(),
-                Stream.concat(
-                                stages.discovery().view().notReached().stream()
-                                        .map(one -> new Home(one.container(), one.label(), one.reason())),
-                                status.localOnly().stream()
-                                        .map(home -> new Home(
-                                                home.router(), TraefikRuleRedactor.of(home.rule()), home.reason())))
-                        .distinct()
-                        .toList(),
-                status.on() ? applications(stages) : List.of(),
-                status.on() ? written(stages) : List.of(),
-                status.remedies(),
-                status.hops().stream()
-                        .map(hop -> new Hop(
-                                hop.node().value(),
-                                hop.scheme().word(),
-                                hop.kind().word(),
-                                hop.reason(),
-                                hop.detour().map(NodeName::value)))
-                        .toList(),
-                status.unserved().stream()
-                        .map(one -> new Refused(
-                                one.requests().host().text(),
-                                TraefikRuleRedactor.of(one.requests().rule()),
-                                one.requests().scheme().word(),
-                                one.node().value(),
-                                one.reason()))
-                        .toList(),
-                stages.discovery().view().passthrough().stream()
-                        .map(DiscoveredRoutesJson::passthrough)
-                        .toList(),
-                status.on() ? ports(stages) : List.of());
-    }
-
-    private static List<Port> ports(Stages stages) {
-        ContainerAccessFactory accesses = new ContainerAccessFactory(stages, stages::overview);
-        return stages.plan().services().values().stream()
-                .map(ServicePlan::service)
-                .flatMap(service -> accesses.of(service).stream()
-                        .map(access -> new Port(
-                                service.name().value(),
-                                service.port().orElseThrow(),
-                                service.hasPublicPort(),
-                                stages.registry()
-                                        .running()
-                                        .registry()
-                                        .service(service.name())
-                                        .isEmpty(),
-                                names(service.backends().stream()
-                                        .map(Backend::node)
-                                        .distinct()
-                                        .toList()),
-                                Optional.of(service.copyPolicy())
-                                        .filter(CopyPolicy::isSaid)
-                                        .map(CopyPolicy::word),
-                                access)))
-                .toList();
-    }
-
-    private static Passed passthrough(PassthroughStatus status) {
-        return new Passed(
-                status.name().host(),
-                status.name().port(),
-                status.kind().name().toLowerCase(Locale.ROOT),
-                TraefikRuleRedactor.of(status.rule()),
-                names(status.nodes()),
-                status.servedBy().map(NodeName::value),
-                status.reason());
-    }
-
-    private static List<Application> applications(Stages stages) {
-        NodeName self = stages.services().nameOf(stages.settings().node());
-        return stages.discovery().view().own().stream()
-                .flatMap(own ->
-                        org.bolabaden.outrider.fleet.discovery.DiscoveredApplication.of(own, self, stages.services())
-                                .stream())
-                .map(one -> new Application(one.name(), one.routers(), one.services()))
-                .toList();
-    }
-
-    private static List<Written> written(Stages stages) {
-        return RegistryLabelDrift.of(
-                        stages.registry().running().registry(),
-                        stages.discovery().view().reported())
-                .stream()
-                .map(one -> new Written(one.name(), names(one.nodes()), names(one.labelled())))
-                .toList();
-    }
-
-    private static List<String> names(Collection<NodeName> nodes) {
-        return nodes.stream().map(NodeName::value).toList();
-    }
-
     /** Returns the route of a discovered service, or empty for a service of services.yaml. */
-    static Optional<Route> route(Service service) {
+    public static Optional<Route> route(Service service) {
         return service.route()
                 .map(route -> new Route(
                         service.name().value(),

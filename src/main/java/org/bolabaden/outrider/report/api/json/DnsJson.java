@@ -1,14 +1,9 @@
 package org.bolabaden.outrider.report.api.json;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.RecordSetPlan;
-import org.bolabaden.outrider.apply.dns.ZoneChange;
-import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** This node's public DNS records as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
@@ -73,41 +68,4 @@ public final class DnsJson {
     public record LastChange(Instant at, String change, String reason) {}
 
     public record Trouble(Instant since, String reason) {}
-
-    static Summary summary(DnsStatus status) {
-        return new Summary(status.word(), status.faultText());
-    }
-
-    /** Converts the state of this node's DNS records to JSON. */
-    public static Dns dns(DnsStatus status) {
-        return new Dns(
-                status.word(),
-                status.provider(),
-                status.sets().stream().map(DnsJson::set).toList(),
-                status.lastRead(),
-                status.lastChange().map(made -> new LastChange(made.at(), made.text(), made.reason())),
-                status.fault().map(trouble -> new Trouble(trouble.since(), trouble.text())),
-                status.edge());
-    }
-
-    private static RecordSet set(DnsStatus.OfSet set) {
-        RecordSetPlan plan = set.plan();
-        return new RecordSet(
-                plan.key().name(),
-                plan.key().type().name(),
-                plan.state().word(),
-                plan.reason(),
-                set.desired().map(InetAddress::getHostAddress),
-                plan.changes().stream().map(ZoneChange::text).toList(),
-                set.observed().stream().map(DnsJson::observed).toList());
-    }
-
-    private static Observed observed(ZoneRecord record) {
-        return new Observed(
-                record.address().getHostAddress(),
-                record.mark().node(),
-                record.mark().leaving(),
-                record.ttl(),
-                record.proxied());
-    }
 }

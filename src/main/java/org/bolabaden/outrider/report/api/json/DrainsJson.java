@@ -1,25 +1,44 @@
 package org.bolabaden.outrider.report.api.json;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.peers.Peer;
-import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.MaintenanceBypassRemedy;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.operate.DrainedSessions;
+import org.bolabaden.outrider.plan.Routing;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
 @RegisterForReflection
+@Singleton
 public final class DrainsJson {
-    private DrainsJson() {}
+    private final RunningConfiguration configuration;
+    private final Routing routing;
+    private final DrainManager drainManager;
+    private final DrainedSessions drainedSessions;
+    private final ServiceDetails serviceDetails;
+
+    DrainsJson(
+            Routing routing,
+            DrainManager drainManager,
+            DrainedSessions drainedSessions,
+            ServiceDetails serviceDetails,
+            RunningConfiguration configuration) {
+        this.configuration = configuration;
+        this.routing = routing;
+        this.drainManager = drainManager;
+        this.drainedSessions = drainedSessions;
+        this.serviceDetails = serviceDetails;
+    }
 
     /**
      * A drain: a node, service or backend that takes no new sessions.
@@ -111,34 +130,31 @@ public final class DrainsJson {
             @Schema(name = "move_primary") Optional<Boolean> movePrimary,
             Optional<String> message) {}
 
-    public static List<Drain> drains(Stages stages) {
-        return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
+    public List<Drain> drains() {
+        return drains(drainManager.inForce().isEmpty() ? Map.of() : drainedSessions.all());
     }
 
     /** Returns the drains without their session counts, which would cost a query to HAProxy. */
-    static List<Drain> withoutSessions(Stages stages) {
-        return drains(stages, Map.of());
+    List<Drain> withoutSessions() {
+        return drains(Map.of());
     }
 
-    private static List<Drain> drains(Stages stages, Map<BackendId, BackendSessionCounter.Busy> busy) {
-        return stages.drains().inForce().all().stream()
-                .map(drain -> drain(drain, stages, busy))
+    private List<Drain> drains(Map<BackendId, BackendSessionCounter.Busy> busy) {
+        return drainManager.inForce().all().stream()
+                .map(drain -> drain(drain, busy))
                 .toList();
     }
 
-    public static Drain drain(
-            org.bolabaden.outrider.health.drain.Drain drain,
-            Stages stages,
-            Map<BackendId, BackendSessionCounter.Busy> busy) {
+    public Drain drain(
+            org.bolabaden.outrider.health.drain.Drain drain, Map<BackendId, BackendSessionCounter.Busy> busy) {
         Map<BackendId, BackendSessionCounter.Busy> servers = new TreeMap<>();
-        List<BackendId> drained = drain.target().among(stages.drainable());
+        List<BackendId> drained = drain.target().among(routing.drainable());
         drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, BackendSessionCounter.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
-        Optional<MaintenanceBypassRemedy> closed = drain.closure().isPresent()
-                        && drain.target() instanceof DrainTarget.OfService of
-                ? stages.services().service(of.service()).map(service -> new MaintenanceBypassRemedy(stages, service))
+        Optional<Service> closed = drain.closure().isPresent() && drain.target() instanceof DrainTarget.OfService of
+                ? configuration.services().service(of.service())
                 : Optional.empty();
         return new Drain(
                 drain.target().toString(),
@@ -155,26 +171,11 @@ public final class DrainsJson {
                         .filter(server -> server.getValue().serving())
                         .map(server -> server.getKey().toString())
                         .toList()),
-                stages.peers().fleet().all().stream()
-                        .map(peer -> there(drain.id(), peer, closed))
-                        .toList(),
+                serviceDetails.onPeers(drain.id(), closed),
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(MaintenanceBypassRemedy::bypass))),
-                Optional.of(true).filter(_ -> stages.settings().haproxy().observed()));
-    }
-
-    private static DrainThere there(DrainId drain, Peer peer, Optional<MaintenanceBypassRemedy> closed) {
-        Optional<RemainingSessions> left = peer.lastReport()
-                .flatMap(report -> Optional.ofNullable(report.left().get(drain)));
-        return new DrainThere(
-                peer.node().value(),
-                peer.up(),
-                left.isPresent(),
-                left.flatMap(RemainingSessions::sessions),
-                left.map(RemainingSessions::serving)
-                        .orElseGet(() -> closed.filter(site -> site.isReachedBy(peer.node()))
-                                .isPresent()));
+                                closure.site(), closure.message(), closed.flatMap(serviceDetails::bypass))),
+                Optional.of(true).filter(_ -> configuration.settings().haproxy().observed()));
     }
 }

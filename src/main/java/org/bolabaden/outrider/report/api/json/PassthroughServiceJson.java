@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
-import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.PassedSite;
 import org.bolabaden.outrider.plan.ServerPlan;
 
 /** Shows a passthrough name as a service, with one backend for each node that has it. */
@@ -16,8 +15,7 @@ final class PassthroughServiceJson {
 
     private PassthroughServiceJson() {}
 
-    static ServiceJson.Service of(
-            PassthroughService passthrough, BackendTrafficDetails.Source details, ListedBackends listed) {
+    static ServiceJson.Service of(PassedSite passthrough, BackendTrafficDetails.Source details, ListedBackends listed) {
         Service service = passthrough.service();
         List<ServiceJson.Backend> backends = passthrough.byBackend().entrySet().stream()
                 .map(entry -> backend(
@@ -29,7 +27,7 @@ final class PassthroughServiceJson {
                 service.name().value(),
                 service.section().key(),
                 List.of(),
-                Optional.of(passthrough.copies().name().port()),
+                Optional.of(passthrough.port()),
                 service.balance().key(),
                 (int) backends.stream().filter(ServiceJson.Backend::up).count(),
                 backends.size(),
@@ -52,7 +50,7 @@ final class PassthroughServiceJson {
     }
 
     /** Returns the copies as the status page shows them. */
-    static List<StatusPageJson.Cell> cells(PassthroughService passthrough, BackendTrafficDetails.Source details) {
+    static List<StatusPageJson.Cell> cells(PassedSite passthrough, BackendTrafficDetails.Source details) {
         return passthrough.byBackend().entrySet().stream()
                 .map(entry -> cell(
                         entry.getKey(),
@@ -61,8 +59,7 @@ final class PassthroughServiceJson {
                 .toList();
     }
 
-    private static StatusPageJson.Cell cell(
-            Backend backend, PassthroughCopies.Copy copy, BackendTrafficDetails details) {
+    private static StatusPageJson.Cell cell(Backend backend, PassedSite.Copy copy, BackendTrafficDetails details) {
         return new StatusPageJson.Cell(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
@@ -87,8 +84,7 @@ final class PassthroughServiceJson {
                 Optional.empty());
     }
 
-    private static ServiceJson.Backend backend(
-            Backend backend, PassthroughCopies.Copy copy, BackendTrafficDetails details) {
+    private static ServiceJson.Backend backend(Backend backend, PassedSite.Copy copy, BackendTrafficDetails details) {
         boolean up = copy.status() == BackendVerdict.Status.UP;
         int weight = backend.weight().value();
         return new ServiceJson.Backend(
@@ -123,14 +119,14 @@ final class PassthroughServiceJson {
                 Optional.empty());
     }
 
-    private static ServerPlan.Admin admin(PassthroughCopies.Copy copy) {
+    private static ServerPlan.Admin admin(PassedSite.Copy copy) {
         if (copy.drained()) {
             return ServerPlan.Admin.DRAIN;
         }
         return copy.status() == BackendVerdict.Status.UP ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT;
     }
 
-    private static String planReason(PassthroughCopies.Copy copy, boolean local) {
+    private static String planReason(PassedSite.Copy copy, boolean local) {
         if (copy.chosen() && copy.status() == BackendVerdict.Status.DOWN) {
             return "this node's connections still go to this copy, but " + copy.why();
         }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.report.api.json;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,29 +9,65 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.haproxy.desired.AllowedActions;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.ServiceTurn;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.docker.ContainerSummary;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
+import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryRecordingStage;
+import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.report.stages.ServiceOverview;
-import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
+@Singleton
 public final class ServiceJson {
-    private ServiceJson() {}
+    private final RunningConfiguration configuration;
+    private final HealthTracker healthTracker;
+    private final PrimaryTrackingStage primaryTracker;
+    private final LatestPlan latestPlan;
+    private final LocalHaproxy localHaproxy;
+    private final HistoryRecordingStage historyStage;
+    private final OverviewStage overviewStage;
+    private final ServiceOverview serviceOverview;
+    private final BackendTrafficLookup trafficDetails;
+    private final ServiceLookup serviceLookup;
+
+    ServiceJson(
+            RunningConfiguration configuration,
+            HealthTracker healthTracker,
+            PrimaryTrackingStage primaryTracker,
+            LatestPlan latestPlan,
+            LocalHaproxy localHaproxy,
+            HistoryRecordingStage historyStage,
+            OverviewStage overviewStage,
+            ServiceOverview serviceOverview,
+            BackendTrafficLookup trafficDetails,
+            ServiceLookup serviceLookup) {
+        this.configuration = configuration;
+        this.healthTracker = healthTracker;
+        this.primaryTracker = primaryTracker;
+        this.latestPlan = latestPlan;
+        this.localHaproxy = localHaproxy;
+        this.historyStage = historyStage;
+        this.overviewStage = overviewStage;
+        this.serviceOverview = serviceOverview;
+        this.trafficDetails = trafficDetails;
+        this.serviceLookup = serviceLookup;
+    }
 
     /**
      * A service and the backends that serve it.
@@ -149,8 +186,8 @@ public final class ServiceJson {
      * @param logs the command that shows its log, on the backend's node
      */
     public record Container(String name, Optional<String> image, String logs) {
-        static Container of(ContainerSummary container) {
-            return new Container(container.name(), container.image(), "docker logs --tail 50 " + container.name());
+        public static Container of(String name, Optional<String> image) {
+            return new Container(name, image, "docker logs --tail 50 " + name);
         }
     }
 
@@ -202,45 +239,45 @@ public final class ServiceJson {
             String reason,
             Optional<BackendsReceivingTraffic.Out> out) {}
 
-    public static List<Service> services(Stages stages, ListedBackends listed) {
-        Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        BackendsReceivingTraffic proxies = stages.proxies();
-        var all = stages.plan();
-        ContainerAccessFactory accesses = new ContainerAccessFactory(stages, stages::overview);
-        BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
+    public List<Service> services(ListedBackends listed) {
+        Map<BackendId, BackendHealth> health = healthTracker.snapshot();
+        BackendsReceivingTraffic proxies = localHaproxy.proxies();
+        var all = latestPlan.expected();
+        ContainerAccessFactory accesses = new ContainerAccessFactory(
+                configuration.settings(), () -> overviewStage.judge().overview());
+        BackendTrafficDetails.Source details = trafficDetails.now();
         return Stream.concat(
                         all.services().values().stream()
-                                .map(plan -> service(plan, health, proxies, stages, accesses, details, listed)),
-                        PlannedRouting.of(all).passthrough().stream()
+                                .map(plan -> service(plan, health, proxies, accesses, details, listed)),
+                        all.fleet().passthrough().stream()
                                 .map(passthrough -> PassthroughServiceJson.of(passthrough, details, listed)))
                 .toList();
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
-    public static Service service(String name, Stages stages) {
-        BackendTrafficDetails.Source details = BackendTrafficDetails.of(stages);
-        return ServiceLookup.passthrough(name, stages)
+    public Service service(String name) {
+        BackendTrafficDetails.Source details = trafficDetails.now();
+        return serviceLookup
+                .passthrough(name)
                 .map(passthrough -> PassthroughServiceJson.of(passthrough, details, ListedBackends.ALL))
                 .orElseGet(() -> {
-                    ServicePlan plan = ServiceLookup.find(name, stages);
+                    ServicePlan plan = serviceLookup.find(name);
                     return service(
                             plan,
-                            stages.health().snapshot(plan.service().backends()),
-                            stages.proxies(),
-                            stages,
+                            healthTracker.snapshot(plan.service().backends()),
+                            localHaproxy.proxies(),
                             new ContainerAccessFactory(
-                                    stages,
-                                    () -> ServiceOverview.of(plan, stages).overview()),
+                                    configuration.settings(),
+                                    () -> serviceOverview.of(plan).overview()),
                             details,
                             ListedBackends.ALL);
                 });
     }
 
-    private static Service service(
+    private Service service(
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
             BackendsReceivingTraffic proxies,
-            Stages stages,
             ContainerAccessFactory accesses,
             BackendTrafficDetails.Source details,
             ListedBackends listed) {
@@ -248,11 +285,11 @@ public final class ServiceJson {
                 plan,
                 health,
                 proxies.served(plan),
-                Optional.ofNullable(
-                        stages.primaries().statuses().get(plan.service().name())),
-                Optional.of(stages.history()),
+                Optional.ofNullable(primaryTracker.statuses().get(plan.service().name())),
+                Optional.of(historyStage),
                 accesses.of(plan.service()),
-                stages.haproxy()
+                localHaproxy
+                        .stage()
                         .map(haproxy -> haproxy.actions().get(plan.service().name()))
                         .map(Actions::of),
                 details,
@@ -396,14 +433,14 @@ public final class ServiceJson {
         return Math.round(nanos / 1_000.0) / 1_000.0;
     }
 
-    public static Plan plan(Stages stages) {
+    public Plan plan() {
         List<PlannedServer> servers = new ArrayList<>();
-        BackendsReceivingTraffic proxies = stages.proxies();
-        stages.plan().services().values().forEach(service -> {
+        BackendsReceivingTraffic proxies = localHaproxy.proxies();
+        latestPlan.expected().services().values().forEach(service -> {
             BackendsReceivingTraffic.Served served = proxies.served(service);
             service.servers().forEach(server -> servers.add(planned(server, served)));
         });
-        return new Plan(stages.plan().sequence(), servers);
+        return new Plan(latestPlan.expected().sequence(), servers);
     }
 
     private static PlannedServer planned(ServerPlan server, BackendsReceivingTraffic.Served served) {

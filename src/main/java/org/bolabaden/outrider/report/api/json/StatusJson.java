@@ -1,28 +1,68 @@
 package org.bolabaden.outrider.report.api.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quarkus.arc.All;
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
-import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.config.distribution.RegistrySyncStatus;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.config.registry.running.RegistrySource;
+import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.OverviewStage;
+import org.bolabaden.outrider.support.observe.SidecarStart;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** The sidecar's status as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
+@Singleton
 public final class StatusJson {
-    private StatusJson() {}
+    private final RunningConfiguration configuration;
+    private final SidecarStart start;
+    private final RegistryReloader reloader;
+    private final RegistrySource registrySource;
+    private final HealthTracker healthTracker;
+    private final LocalHaproxy localHaproxy;
+    private final OverviewStage overviewStage;
+    private final ServiceJson serviceJson;
+    private final DrainsJson drainsJson;
+    private final List<StatusDetails> details;
+
+    StatusJson(
+            RunningConfiguration configuration,
+            SidecarStart start,
+            RegistryReloader reloader,
+            RegistrySource registrySource,
+            HealthTracker healthTracker,
+            LocalHaproxy localHaproxy,
+            OverviewStage overviewStage,
+            ServiceJson serviceJson,
+            DrainsJson drainsJson,
+            @All List<StatusDetails> details) {
+        this.configuration = configuration;
+        this.start = start;
+        this.reloader = reloader;
+        this.registrySource = registrySource;
+        this.healthTracker = healthTracker;
+        this.localHaproxy = localHaproxy;
+        this.overviewStage = overviewStage;
+        this.serviceJson = serviceJson;
+        this.drainsJson = drainsJson;
+        this.details = details;
+    }
 
     /**
      * A summary of this sidecar's state.
@@ -104,7 +144,11 @@ public final class StatusJson {
      * @param since when it came into that state
      * @param reason why, when it is not live
      */
-    public record Output(String output, String template, String state, Instant since, Optional<String> reason) {}
+    public record Output(String output, String template, String state, Instant since, Optional<String> reason) {
+        private static boolean isLive(Output output) {
+            return output.state().equals("live");
+        }
+    }
 
     /**
      * The result of a reload.
@@ -132,27 +176,27 @@ public final class StatusJson {
      */
     public record Problem(String type, String title, int status, String detail) {}
 
-    public static Status status(Stages stages) {
-        List<ServiceJson.Service> services = ServiceJson.services(stages, ListedBackends.NOTABLE);
-        Collection<Peer> peers = stages.peers().fleet().all();
-        Overview overview = stages.overview();
+    public Status status() {
+        List<ServiceJson.Service> services = serviceJson.services(ListedBackends.NOTABLE);
+
+        Overview overview = overviewStage.judge().overview();
         return new Status(
                 overview.isOk() ? "ok" : "degraded",
-                stages.settings().node().value(),
+                configuration.settings().node().value(),
                 Version.number(),
-                stages.started(),
-                registry(stages),
-                haproxy(stages),
-                outputs(stages.outputs().statuses()),
+                start.at(),
+                registry(),
+                haproxy(),
+                outputs(),
                 count(services, service -> !service.serving().isEmpty()),
                 new Counts(
                         services.stream().mapToInt(ServiceJson.Service::total).sum(),
                         services.stream().mapToInt(ServiceJson.Service::healthy).sum()),
-                peers.isEmpty() ? Optional.empty() : Optional.of(count(peers, Peer::up)),
-                stages.health().isolation(),
-                DrainsJson.withoutSessions(stages),
-                stages.records().status().map(DnsJson::summary),
-                stages.discovery().view().status().fault(),
+                first(StatusDetails::peers),
+                healthTracker.isolation(),
+                drainsJson.withoutSessions(),
+                first(StatusDetails::dns),
+                first(StatusDetails::discoveryFault),
                 services.stream()
                         .flatMap(service -> service.backends().stream())
                         .filter(backend -> !backend.up() && !isAbsent(backend))
@@ -166,24 +210,24 @@ public final class StatusJson {
         return backend.status().equals(BackendVerdict.Status.ABSENT.word());
     }
 
-    private static <T> Counts count(Collection<T> all, Predicate<T> healthy) {
+    public static <T> Counts count(Collection<T> all, Predicate<T> healthy) {
         return new Counts(all.size(), (int) all.stream().filter(healthy).count());
     }
 
     /** Returns whether the registry and all outputs match the configuration files. */
-    private static boolean isSettled(Stages stages) {
-        return stages.registry().error().isEmpty()
-                && stages.distribution().status().remoteError().isEmpty()
-                && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
+    private boolean isSettled() {
+        return reloader.error().isEmpty()
+                && registrySource.status().remoteError().isEmpty()
+                && outputs().stream().allMatch(Output::isLive);
     }
 
-    public static RegistryStatus registry(Stages stages) {
-        RegistrySyncStatus came = stages.distribution().status();
+    public RegistryStatus registry() {
+        RegistrySyncStatus came = registrySource.status();
         return new RegistryStatus(
-                stages.services().files(),
-                stages.registry().running().at(),
-                stages.registry().error().isPresent(),
-                stages.registry().error(),
+                configuration.services().files(),
+                reloader.running().at(),
+                reloader.error().isPresent(),
+                reloader.error(),
                 came.method().key(),
                 came.branch(),
                 came.commit(),
@@ -192,41 +236,22 @@ public final class StatusJson {
                 came.conflicts());
     }
 
-    /** Converts the states of the outputs to JSON. */
-    public static List<Output> outputs(List<OutputStatus> outputs) {
-        return outputs.stream()
-                .map(output -> new Output(
-                        output.template().output().toString(),
-                        output.template().input(),
-                        output.state().word(),
-                        output.since(),
-                        output.reason()))
-                .toList();
+    public Reloaded reloaded() {
+        return new Reloaded(isSettled() ? "ok" : "degraded", registry(), outputs());
     }
 
-    public static Reloaded reloaded(Stages stages) {
-        return new Reloaded(
-                isSettled(stages) ? "ok" : "degraded",
-                registry(stages),
-                outputs(stages.outputs().statuses()));
+    public NodeStatus node() {
+        return new NodeStatus(registry(), haproxy(Optional.empty()), healthTracker.isolation());
     }
 
-    public static NodeStatus node(Stages stages) {
-        return new NodeStatus(
-                registry(stages),
-                haproxy(stages, Optional.empty()),
-                stages.health().isolation());
-    }
-
-    static HaproxyStatus haproxy(Stages stages) {
+    HaproxyStatus haproxy() {
         return haproxy(
-                stages,
-                stages.haproxy().map(stage -> stage.managed().backends()).filter(managed -> !managed.isEmpty()));
+                localHaproxy.stage().map(stage -> stage.managed().backends()).filter(managed -> !managed.isEmpty()));
     }
 
-    private static HaproxyStatus haproxy(Stages stages, Optional<Map<String, String>> steered) {
-        Optional<ActualState> actual = stages.actual();
-        NodeSettings.Haproxy settings = stages.settings().haproxy();
+    private HaproxyStatus haproxy(Optional<Map<String, String>> steered) {
+        Optional<ActualState> actual = localHaproxy.actual();
+        NodeSettings.Haproxy settings = configuration.settings().haproxy();
         return new HaproxyStatus(
                 settings.socket().isPresent(),
                 actual.isPresent(),
@@ -235,5 +260,19 @@ public final class StatusJson {
                 steered,
                 settings.socket().filter(_ -> settings.followed()),
                 settings.observed() ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Returns the state of each file that is rendered for a proxy. */
+    public List<Output> outputs() {
+        return details.stream().flatMap(feature -> feature.outputs().stream()).toList();
+    }
+
+    /** Returns true if the fleet has removed this node. */
+    public boolean isRemoved() {
+        return details.stream().anyMatch(StatusDetails::isRemoved);
+    }
+
+    private <T> Optional<T> first(Function<StatusDetails, Optional<T>> part) {
+        return details.stream().flatMap(feature -> part.apply(feature).stream()).findFirst();
     }
 }

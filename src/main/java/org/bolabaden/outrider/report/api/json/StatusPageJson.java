@@ -1,50 +1,97 @@
 package org.bolabaden.outrider.report.api.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneReason;
-import org.bolabaden.outrider.fleet.gone.GoneService;
-import org.bolabaden.outrider.fleet.peers.Peer;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.health.drain.DrainManager;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.RecentCheckDurations;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.health.weights.ReducedWeight;
 import org.bolabaden.outrider.plan.BackendsReceivingTraffic;
 import org.bolabaden.outrider.plan.EventMutingRules;
+import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.plan.PassedSite;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.history.HistoryRecordingStage;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.overview.Overview;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.OverviewStage;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.observe.SidecarStart;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** The data from which the status page is drawn, as JSON. It is kept small, because the page fetches it often. */
+@Singleton
 public final class StatusPageJson {
-    private StatusPageJson() {}
+    private final HistoryRecordingStage historyStage;
+    private final RunningConfiguration configuration;
+    private final SidecarStart start;
+    private final HealthTracker healthTracker;
+    private final RecentCheckDurations recentChecks;
+    private final PrimaryTrackingStage primaryTracker;
+    private final DrainManager drainManager;
+    private final LatestPlan latestPlan;
+    private final LocalHaproxy localHaproxy;
+    private final OverviewStage overviewStage;
+    private final ServiceDetails serviceDetails;
+    private final BackendTrafficLookup trafficDetails;
+    private final StatusJson statusJson;
+
+    StatusPageJson(
+            RunningConfiguration configuration,
+            SidecarStart start,
+            HealthTracker healthTracker,
+            RecentCheckDurations recentChecks,
+            PrimaryTrackingStage primaryTracker,
+            DrainManager drainManager,
+            LatestPlan latestPlan,
+            LocalHaproxy localHaproxy,
+            OverviewStage overviewStage,
+            ServiceDetails serviceDetails,
+            BackendTrafficLookup trafficDetails,
+            StatusJson statusJson,
+            HistoryRecordingStage historyStage) {
+        this.historyStage = historyStage;
+        this.configuration = configuration;
+        this.start = start;
+        this.healthTracker = healthTracker;
+        this.recentChecks = recentChecks;
+        this.primaryTracker = primaryTracker;
+        this.drainManager = drainManager;
+        this.latestPlan = latestPlan;
+        this.localHaproxy = localHaproxy;
+        this.overviewStage = overviewStage;
+        this.serviceDetails = serviceDetails;
+        this.trafficDetails = trafficDetails;
+        this.statusJson = statusJson;
+    }
 
     /**
      * All data that the status page shows.
@@ -149,73 +196,61 @@ public final class StatusPageJson {
      * @param names the services to include; empty for all
      * @param latency whether each backend comes with the durations of its last checks
      */
-    public static Page page(Stages stages, Set<String> names, boolean latency) {
-        Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Overview overview = stages.overview();
-        Rows rows = new Rows(
-                stages,
-                overview,
-                health,
-                stages.proxies(),
-                EventMutingRules.planned(stages.services(), stages.drains().inForce(), Instant.now()),
-                BackendTrafficDetails.of(stages),
-                crashedCopies(stages.plan()),
-                latency);
+    public Page page(Set<String> names, boolean latency) {
+        Rows rows = new Rows(latency);
+        Overview overview = rows.overview;
         return new Page(
-                stages.settings().node().value(),
+                configuration.settings().node().value(),
                 Version.number(),
                 Instant.now(),
-                stages.started(),
-                StatusJson.registry(stages),
-                StatusJson.haproxy(stages),
-                StatusJson.outputs(stages.outputs().statuses()),
-                stages.health().isolation(),
+                start.at(),
+                statusJson.registry(),
+                statusJson.haproxy(),
+                statusJson.outputs(),
+                healthTracker.isolation(),
                 List.copyOf(overview.nodes().keySet()),
                 rows.of(
-                        stages.plan(),
+                        latestPlan.expected(),
                         service ->
                                 names.isEmpty() || names.contains(service.name().value())),
                 OverviewJson.of(overview),
                 overview.nodes());
     }
 
-    private static Map<ServiceName, Map<String, String>> crashedCopies(Plan plan) {
-        return PlannedRouting.of(plan).gone().all().stream()
-                .filter(gone -> gone.note().reason() == GoneReason.CRASHED && !gone.isEnded() && !gone.drained())
-                .collect(Collectors.groupingBy(
-                        GoneService::service,
-                        Collectors.toMap(
-                                gone -> gone.node().value(), gone -> gone.note().why(), (first, _) -> first)));
-    }
-
     /** Makes the rows of one page. */
-    private record Rows(
-            Stages stages,
-            Overview overview,
-            Map<BackendId, BackendHealth> health,
-            BackendsReceivingTraffic proxies,
-            EventMutingRules planned,
-            BackendTrafficDetails.Source details,
-            Map<ServiceName, Map<String, String>> crashed,
-            boolean latency) {
+    private final class Rows {
+        private final Map<BackendId, BackendHealth> health = healthTracker.snapshot();
+        private final Overview overview = overviewStage.judge().overview();
+        private final BackendsReceivingTraffic proxies = localHaproxy.proxies();
+        private final EventMutingRules planned =
+                EventMutingRules.planned(configuration.services(), drainManager.inForce(), Instant.now());
+        private final BackendTrafficDetails.Source details = trafficDetails.now();
+        private final Map<ServiceName, Map<String, String>> crashed =
+                serviceDetails.crashedCopies(latestPlan.expected());
+        private final boolean latency;
+
+        Rows(boolean latency) {
+            this.latency = latency;
+        }
+
         List<Row> of(Plan plan, Predicate<Service> requested) {
             return Stream.concat(
                             plan.services().values().stream()
                                     .filter(planned -> requested.test(planned.service()))
                                     .map(this::row),
-                            PlannedRouting.of(plan).passthrough().stream()
+                            plan.fleet().passthrough().stream()
                                     .filter(passthrough -> requested.test(passthrough.service()))
                                     .map(this::passthroughRow))
                     .toList();
         }
 
-        private Row passthroughRow(PassthroughService passthrough) {
+        private Row passthroughRow(PassedSite passthrough) {
             String name = passthrough.service().name().value();
-            Uptime uptime = stages.history().ofService(name);
+            Uptime uptime = historyStage.ofService(name);
             return new Row(
                     name,
                     passthrough.service().section().key(),
-                    Optional.of(passthrough.copies().name().port()),
+                    Optional.of(passthrough.port()),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
@@ -233,12 +268,12 @@ public final class StatusPageJson {
         private Row row(ServicePlan plan) {
             Service service = plan.service();
             BackendsReceivingTraffic.Served served = proxies.served(plan);
-            Uptime uptime = stages.history().ofService(service.name().value());
+            Uptime uptime = historyStage.ofService(service.name().value());
             return new Row(
                     service.name().value(),
                     service.section().key(),
                     service.port().stream().boxed().findFirst(),
-                    Optional.ofNullable(stages.primaries().statuses().get(service.name()))
+                    Optional.ofNullable(primaryTracker.statuses().get(service.name()))
                             .map(PrimaryJson::state),
                     plan.panic(),
                     plan.allMuted(),
@@ -247,7 +282,7 @@ public final class StatusPageJson {
                     url(service),
                     uptime.hours(),
                     uptime.day(),
-                    stages.history().traffic(service.name().value()),
+                    historyStage.traffic(service.name().value()),
                     service.route().map(any -> true),
                     service.route()
                             .map(DiscoveredRoute::host)
@@ -264,7 +299,7 @@ public final class StatusPageJson {
             if (service.route().isPresent()) {
                 return service.route().map(DiscoveredRoute::link);
             }
-            NodeSettings settings = stages.settings();
+            NodeSettings settings = configuration.settings();
             boolean secure =
                     settings.traefik().httpsEntryPoint().isPresent() || CertificatePaths.haproxyEndsTls(settings);
             return service.hosts().stream()
@@ -296,12 +331,12 @@ public final class StatusPageJson {
                     served.out(server).map(BackendsReceivingTraffic.Out::reason),
                     server.role() == ServerPlan.Role.FALLBACK,
                     served.weights(server).now(),
-                    verdict.map(known -> stages.history().since(id, known).toEpochMilli()),
+                    verdict.map(known -> historyStage.since(id, known).toEpochMilli()),
                     checked.flatMap(BackendHealth::last)
                             .flatMap(ProbeResult::failure)
                             .map(Object::toString),
-                    latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty(),
-                    stages.recentChecks().medianMicros(id),
+                    latency ? Optional.of(recentChecks.micros(id)) : Optional.empty(),
+                    recentChecks.medianMicros(id),
                     planned.reason(server.backend()).map(any -> true),
                     traffic.containers(),
                     traffic.responseMicros(),
@@ -320,14 +355,7 @@ public final class StatusPageJson {
                     && server.weight().value() > 0
                     && !backend.isBackup()
                     && backend.followed().isEmpty()
-                    && stages.peers()
-                            .fleet()
-                            .of(backend.node())
-                            .filter(Peer::up)
-                            .flatMap(Peer::lastReport)
-                            .filter(report -> report.deadProxies().isEmpty()
-                                    && !report.notUp().containsKey(backend.id()))
-                            .isPresent();
+                    && serviceDetails.servesItsNode(backend);
         }
     }
 }

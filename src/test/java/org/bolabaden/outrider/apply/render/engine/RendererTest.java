@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
@@ -21,6 +20,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RenderedFileHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,6 +271,6 @@ class RendererTest {
     void whatABuiltInTemplateRenderedIsKnownByItsFirstLine(String name) throws TemplateException {
         String text = new Renderer().render(NodeSettings.Template.BUILTIN + name, MODEL);
 
-        assertThat(OutputCheck.isOurs(text)).isTrue();
+        assertThat(RenderedFileHeader.isOurs(text)).isTrue();
     }
 }

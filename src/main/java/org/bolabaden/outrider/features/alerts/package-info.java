@@ -1,0 +1,5 @@
+/** Sends alerts and heartbeats. */
+@NullMarked
+package org.bolabaden.outrider.features.alerts;
+
+import org.jspecify.annotations.NullMarked;

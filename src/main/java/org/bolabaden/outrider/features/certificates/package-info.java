@@ -1,0 +1,5 @@
+/** Shares and orders certificates. */
+@NullMarked
+package org.bolabaden.outrider.features.certificates;
+
+import org.jspecify.annotations.NullMarked;

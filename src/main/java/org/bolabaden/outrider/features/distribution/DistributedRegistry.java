@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.features.distribution;
+
+import jakarta.inject.Singleton;
+import org.bolabaden.outrider.config.distribution.GitPollingStage;
+import org.bolabaden.outrider.config.distribution.replication.HarmfulRegistryEditGuard;
+import org.bolabaden.outrider.config.distribution.replication.LocalRegistryVersion;
+import org.bolabaden.outrider.config.registry.load.RegistryWatcher.SettleTime;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
+import org.bolabaden.outrider.config.registry.running.RegistryReloader;
+import org.bolabaden.outrider.config.registry.running.RegistrySource;
+import org.bolabaden.outrider.config.registry.running.RegistrySyncStatus;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.RoutingFromSavedState;
+
+/** The registry's files as distribution.yaml has them brought here. A change that would harm the fleet is held. */
+@Singleton
+record DistributedRegistry(LocalRegistryVersion version, PeerReportTracker peerTracker, GitPollingStage gitPolling)
+        implements RegistrySource {
+    @Override
+    public RegistryReloader open(FirstLoad first) throws ConfigurationException {
+        RegistryChangeGuard guard =
+                new HarmfulRegistryEditGuard(version, gitPolling::isByPeers, peerTracker.membership()::known);
+        RegistryReloader registry = gitPolling.explaining(() -> first.load(guard, RoutingFromSavedState::count));
+        peerTracker.membership().configure(registry.running());
+        return registry;
+    }
+
+    @Override
+    public RegistrySyncStatus status() {
+        return gitPolling.status();
+    }
+
+    @Override
+    public void fetchNow() {
+        gitPolling.fetchNow();
+    }
+
+    @Override
+    public SettleTime settleTime() {
+        return gitPolling.settleTime();
+    }
+}

@@ -1,0 +1,37 @@
+package org.bolabaden.outrider.features.frontdoor;
+
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.report.overview.PathObservation;
+import org.bolabaden.outrider.report.stages.NodeStateCollector;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+
+/**
+ * Gives a request that Traefik answers with 500 the remedy for an auth server that is named by its container. Without
+ * such a response the name is no fault, since the host may resolve it.
+ */
+record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
+    private static final String TRAEFIKS_ERROR = "answered with 500";
+
+    PathObservation addedTo(PathObservation observation) {
+        return remedy(observation.host(), observation.seen())
+                .map(remedy -> observation.with(observation.result(), observation.step(), observation.seen(), remedy))
+                .orElse(observation);
+    }
+
+    SiteRequestPathFault addedTo(SiteRequestPathFault name) {
+        RequestPathStepFault fault = name.fault();
+        return remedy(name.host(), fault.why())
+                .map(remedy -> new RequestPathStepFault(
+                        fault.step(), fault.kind(), fault.title(), fault.why(), remedy, fault.outage()))
+                .map(better -> new SiteRequestPathFault(name.host(), name.service(), better))
+                .orElse(name);
+    }
+
+    private Optional<String> remedy(String host, String seen) {
+        return seen.contains(TRAEFIKS_ERROR) && NodeStateCollector.usesFinders()
+                ? discovery.routing().discovered().flatMap(details -> details.authServerRemedy(host))
+                : Optional.empty();
+    }
+}

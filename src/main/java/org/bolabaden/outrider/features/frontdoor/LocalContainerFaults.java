@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.features.frontdoor;
+
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.fleet.containerhealth.RedundantCheckFilter;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
+import org.bolabaden.outrider.report.stages.NodeStateCollector;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
+
+/** Collects what this node holds against its own containers, for its overview and for its peers. It asks nothing. */
+@Singleton
+final class LocalContainerFaults {
+
+    /** The kind of the fault of a container that gets clients although it fails its own health check. */
+    static final String UNHEALTHY = "unhealthy_in_use";
+
+    private final RunningConfiguration configuration;
+    private final HealthTracker healthTracker;
+    private final RoutingDecisionLoop discoveryLoop;
+    private final RedundantCheckFilter checkFilter;
+    private final FrontDoorStage frontDoor;
+
+    LocalContainerFaults(
+            RunningConfiguration configuration,
+            HealthTracker healthTracker,
+            RoutingDecisionLoop discoveryLoop,
+            RedundantCheckFilter checkFilter,
+            FrontDoorStage frontDoor) {
+        this.configuration = configuration;
+        this.healthTracker = healthTracker;
+        this.discoveryLoop = discoveryLoop;
+        this.checkFilter = checkFilter;
+        this.frontDoor = frontDoor;
+    }
+
+    List<SiteRequestPathFault> all() {
+        return Stream.of(
+                        NodeStateCollector.usesFinders() ? found() : Stream.<SiteRequestPathFault>empty(),
+                        unhealthy(),
+                        frontDoor.failedContainers().stream().map(new ForwardAuthRemedy(discoveryLoop)::addedTo))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<SiteRequestPathFault> found() {
+        return Stream.of(
+                        discoveryLoop.view().labelFaults().stream(),
+                        checkFilter.faults().stream(),
+                        PublishedPortFaults.of(discoveryLoop, configuration.services(), healthTracker::snapshot)
+                                .atOtherAddress(discoveryLoop.view().containers(), Instant.now()))
+                .flatMap(Function.identity());
+    }
+
+    /**
+     * Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is
+     * open.
+     */
+    private Stream<SiteRequestPathFault> unhealthy() {
+        return discoveryLoop.view().containers().stream()
+                .filter(container ->
+                        container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))
+                .flatMap(container ->
+                        PublishedPortFaults.of(discoveryLoop, configuration.services(), Map::of).backends().stream()
+                                .filter(backend -> backend.local()
+                                        && container.ports().stream()
+                                                .anyMatch(port -> port.published()
+                                                        == backend.address().port()))
+                                .map(backend -> unhealthy(container, backend)));
+    }
+
+    private static SiteRequestPathFault unhealthy(Container container, Backend backend) {
+        String service = backend.id().service().value();
+        return new SiteRequestPathFault(
+                service,
+                Optional.of(service),
+                new RequestPathStepFault(
+                        RequestPathStep.CONTAINER,
+                        UNHEALTHY,
+                        "an unhealthy container",
+                        "Docker on " + backend.node() + " calls " + container.place() + " unhealthy",
+                        "On " + backend.node() + ", 'docker inspect " + container.place()
+                                + "' shows what its health check prints.",
+                        false));
+    }
+}

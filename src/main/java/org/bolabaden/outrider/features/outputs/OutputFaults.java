@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.features.outputs;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.fleet.traefik.ApiHealth;
+import org.bolabaden.outrider.report.overview.NotReadyDiagnostics;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/**
+ * Says why an output is not in force, or why Traefik's routers are not read, with the step that fixes just that.
+ */
+public final class OutputFaults {
+    private OutputFaults() {}
+
+    /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
+    static Optional<Cause> of(OutputStatus output, Supplier<List<String>> missingServices) {
+        return of(output).map(cause -> {
+            List<String> missing = missingServices.get();
+            return missing.isEmpty()
+                    ? cause
+                    : Cause.ofOutage(
+                            cause.kind(),
+                            cause.subject(),
+                            cause.title(),
+                            cause.why(),
+                            cause.next(),
+                            cause.since(),
+                            missing);
+        });
+    }
+
+    static Optional<Cause> of(OutputStatus output) {
+        return switch (output.state()) {
+            case LIVE -> Optional.empty();
+            case CHECKING -> Optional.of(beingChecked(output));
+            case PENDING ->
+                cause(
+                        output,
+                        "differs from the configuration that its proxy has loaded",
+                        output.isNotRun()
+                                ? "Add that option to those that HAProxy has, as in EXTRAOPTS of its systemd unit, and restart HAProxy."
+                                : "Reload the proxy to apply the file.");
+            case HELD ->
+                cause(
+                        output,
+                        "has content that Outrider did not write",
+                        "'outrider render --diff' shows what would be lost if Outrider overwrote the file.");
+            case REJECTED ->
+                cause(
+                        output,
+                        "is not up to date",
+                        "Correct the template or services.yaml: 'outrider lint' shows the error.");
+            case FAILED ->
+                output.isUnwritable()
+                        ? cause(
+                                output,
+                                "cannot be written",
+                                writable(String.valueOf(
+                                        output.template().output().getParent())))
+                        : cause(output, "was not loaded by its proxy", "Look at the proxy's log.");
+        };
+    }
+
+    private static Cause beingChecked(OutputStatus output) {
+        Path file = output.template().output();
+        return NotReadyDiagnostics.waiting(
+                file.toString(),
+                file.getFileName() + " is being checked",
+                output.reason().orElse(""),
+                output.since());
+    }
+
+    private static Optional<Cause> cause(OutputStatus output, String title, String remedy) {
+        Path file = output.template().output();
+        String reason = output.reason().orElse("");
+        return Optional.of(Cause.ofConfiguration(
+                CauseKind.OUTPUT,
+                file.toString(),
+                file.getFileName() + " " + title,
+                reason.startsWith(file.toString()) ? reason : file + ": " + reason,
+                remedy,
+                output.since()));
+    }
+
+    private static String writable(String directory) {
+        return "See that " + directory
+                + " exists, is mounted where Outrider runs, has free space, and is writable by Outrider's user.";
+    }
+
+    /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
+    public static Cause ofDiscovery(String fault, Instant now) {
+        String remedy = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
+        if (fault.contains(ApiHealth.ROUTER_NOT_WRITTEN)) {
+            remedy = writable("Traefik's dynamic directory");
+        } else if (fault.contains(ApiHealth.API_OFF)) {
+            remedy = "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.";
+        }
+        return Cause.ofConfiguration(CauseKind.DISCOVERY, "", "new containers are not found", fault, remedy, now);
+    }
+}

@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.features.outputs;
+
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
+import org.bolabaden.outrider.apply.render.RenderMetrics;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.report.api.json.StatusDetails;
+import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.report.stages.Findings;
+import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.sidecar.StageContext;
+
+/** Renders the proxies' files from each plan, checks them, and has the proxies load them. */
+@Singleton
+public record OutputsFeature(
+        RunningConfiguration configuration,
+        LocalHaproxy localHaproxy,
+        OutputUpdateLoop outputLoop,
+        ServicesMissingFromProxies missingFromProxies)
+        implements Feature, StatusDetails {
+    @Produces
+    @Singleton
+    static OutputUpdateLoop loop(
+            StageContext context,
+            LocalHaproxy haproxy,
+            HaproxyMetrics metrics,
+            LiveRouterPlanner routers,
+            ProxyFileWriter writer,
+            Provider<OutputUpdateLoop> self) {
+        return new OutputUpdateLoop(
+                OutputUpdaterFactory.outputs(
+                        context.settings(),
+                        haproxy.stage(),
+                        () -> self.get().renderSoon(),
+                        context.events(),
+                        new RenderMetrics(context.meters()),
+                        metrics,
+                        routers),
+                context.events(),
+                writer::await,
+                plan -> haproxy.stage().ifPresent(stage -> stage.reconcileLoop().filesWritten(plan)),
+                routers);
+    }
+
+    @Override
+    public List<Stage> stages() {
+        return List.of(outputLoop);
+    }
+
+    @Override
+    public void addTo(Findings findings) {
+        outputLoop
+                .statuses()
+                .forEach(output ->
+                        OutputFaults.of(output, () -> missingBecauseOf(output)).ifPresent(findings::failure));
+    }
+
+    private List<String> missingBecauseOf(OutputStatus output) {
+        return missingFromProxies.of(
+                output,
+                configuration.settings().templates(),
+                configuration.services(),
+                localHaproxy
+                        .actual()
+                        .map(actual -> actual.backendStats().keySet())
+                        .orElse(Set.of()));
+    }
+
+    @Override
+    public List<StatusJson.Output> outputs() {
+        return json(outputLoop.statuses());
+    }
+
+    /** Converts the states of the outputs to JSON. */
+    public static List<StatusJson.Output> json(List<OutputStatus> outputs) {
+        return outputs.stream()
+                .map(output -> new StatusJson.Output(
+                        output.template().output().toString(),
+                        output.template().input(),
+                        output.state().word(),
+                        output.since(),
+                        output.reason()))
+                .toList();
+    }
+}

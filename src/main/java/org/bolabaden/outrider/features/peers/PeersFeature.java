@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.features.peers;
+
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.fleet.peers.HealthCheckDeduplicator;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
+import org.bolabaden.outrider.report.api.json.StatusDetails;
+import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.stages.Findings;
+import org.bolabaden.outrider.sidecar.CoreListener;
+import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
+import org.bolabaden.outrider.support.observe.ScrapedSeries;
+
+/** Exchanges reports with the other nodes' sidecars, and knows who is in the fleet. */
+@Singleton
+public record PeersFeature(
+        HealthCheckDeduplicator sharing,
+        OwnAddressInput address,
+        RunningConfiguration configuration,
+        RoutingDecisionLoop discoveryLoop,
+        PeerReportTracker peerTracker)
+        implements Feature, CoreListener, StatusDetails {
+    @Override
+    public List<Stage> stages() {
+        return List.of(peerTracker, new OwnAddressWatch(address::read));
+    }
+
+    @Override
+    public void onVerdict(BackendVerdictChange change, Optional<ProbeResult> lastCheck) {
+        peerTracker.publishSoon();
+    }
+
+    @Override
+    public void onConfigured() {
+        peerTracker.publishSoon();
+    }
+
+    @Override
+    public void register(DynamicLabelMeters meters, ScrapedSeries series) {
+        peerTracker.register(meters, () -> configuration.services().files(), sharing);
+    }
+
+    @Override
+    public Optional<StatusJson.Counts> peers() {
+        return Optional.of(peerTracker.fleet().all())
+                .filter(all -> !all.isEmpty())
+                .map(all -> StatusJson.count(all, Peer::up));
+    }
+
+    @Override
+    public boolean isRemoved() {
+        return peerTracker.membership().isRemoved();
+    }
+
+    @Override
+    public void addTo(Findings findings) {
+        // The peers refuse a removed node, which says nothing about them.
+        boolean removed = isRemoved();
+        peerTracker
+                .fleet()
+                .all()
+                .forEach(peer -> findings.peer(peer.node(), removed ? Optional.empty() : Optional.of(sidecar(peer))));
+    }
+
+    private Findings.OfPeer sidecar(Peer peer) {
+        return new Findings.OfPeer(
+                contact(peer),
+                peer.since(),
+                peer.fault().orElse(""),
+                peer.up() ? peer.lastReport().map(NodeReport::deadProxies).orElse(Map.of()) : Map.of(),
+                link(peer));
+    }
+
+    /**
+     * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
+     * itself silent rests on an old report, and is ignored.
+     */
+    private Optional<OverviewInput.MissingLink> link(Peer peer) {
+        return discoveryLoop
+                .view()
+                .detour(peer.node())
+                .filter(via -> peerTracker.fleet().of(via).filter(Peer::up).isPresent())
+                .map(via -> new OverviewInput.MissingLink(via.value(), true))
+                .or(() -> peer.heardOnlyBy().map(via -> new OverviewInput.MissingLink(via.value(), false)));
+    }
+
+    private static OverviewInput.Contact contact(Peer peer) {
+        if (peer.contact() == Peer.Contact.DOWN) {
+            return OverviewInput.Contact.SILENT;
+        }
+        return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
+                ? OverviewInput.Contact.ANSWERS
+                : OverviewInput.Contact.DOUBTFUL;
+    }
+}

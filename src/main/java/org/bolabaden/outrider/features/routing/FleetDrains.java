@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.features.routing;
+
+import jakarta.inject.Singleton;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.operate.DrainFollower;
+
+/** Follows a drain in Traefik and on the other nodes. */
+@Singleton
+record FleetDrains(
+        SiteDrain sites,
+        DrainManager drainManager,
+        RoutingDecisionLoop discoveryLoop,
+        PeerReportTracker peerTracker,
+        TraefikDrainProgress traefikSessions,
+        RunningConfiguration configuration)
+        implements DrainFollower {
+    @Override
+    public void onChange() {
+        peerTracker.publishSoon();
+    }
+
+    @Override
+    public boolean reachesPeers() {
+        return peerTracker.fleet().all().stream().anyMatch(Peer::up);
+    }
+
+    @Override
+    public Set<BackendId> healthyCopies() {
+        return discoveryLoop.routing().planned().passthroughCopies().entrySet().stream()
+                .filter(copy -> copy.getValue().status() == BackendVerdict.Status.UP)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<SiteClosing> site(DrainTarget target, Consumer<String> warnings) {
+        return sites.of(target, warnings);
+    }
+
+    @Override
+    public void addSessions(Map<BackendId, BackendSessionCounter.Busy> all) {
+        discoveryLoop
+                .view()
+                .drainedServing()
+                .forEach((backend, serving) -> all.put(backend, new BackendSessionCounter.Busy(0, serving)));
+        // Only its owner knows whether another node's container still gets clients, and says so in its report.
+        drainManager.inForce().among(configuration.services()).stream()
+                .filter(backend -> configuration
+                        .services()
+                        .service(backend.service())
+                        .flatMap(Service::route)
+                        .isPresent())
+                .forEach(backend -> all.putIfAbsent(backend, new BackendSessionCounter.Busy(0, false)));
+        // Traefik does not count the connections that it passes through.
+        discoveryLoop.routing().planned().passthroughCopies().forEach((backend, copy) -> {
+            if (copy.drained()) {
+                all.put(backend, new BackendSessionCounter.Busy(0, copy.inUse()));
+            }
+        });
+        if (!drainManager.inForce().isEmpty()) {
+            traefikSessions
+                    .busy()
+                    .forEach((backend, load) -> all.merge(backend, load, BackendSessionCounter.Busy::orMore));
+        }
+    }
+
+    @Override
+    public Optional<String> uncounted() {
+        return traefikSessions.uncounted();
+    }
+}

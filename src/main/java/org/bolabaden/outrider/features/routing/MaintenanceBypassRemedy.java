@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.features.routing;
+
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.features.traefik.TraefikDrainProgress;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** What the operator is told of a service that is closed for maintenance. */
+@Singleton
+record MaintenanceBypassRemedy(HealthTracker healthTracker, TraefikDrainProgress traefikSessions) {
+
+    /**
+     * Returns how the operator reaches the application past the proxies. Only its own node knows a container's address.
+     */
+    Optional<String> bypass(Service service) {
+        return service.route()
+                .map(route -> traefikSessions.containers(route).stream()
+                        .findFirst()
+                        .map(url -> curl(
+                                route.askedName(),
+                                "https".equals(url.getScheme()),
+                                Endpoint.of(url),
+                                route.rule().contains("Path") ? route.path() : "/"))
+                        .or(() -> service.backends().stream()
+                                .filter(backend -> !backend.local())
+                                .findFirst()
+                                .map(backend -> "'outrider drains' on " + backend.node() + " prints"
+                                        + " a curl command that bypasses the maintenance page")))
+                .orElseGet(() -> service.backends().stream()
+                        .findFirst()
+                        .map(backend -> curl(host(service), backend.tls(), backend.address(), "/")));
+    }
+
+    private static String host(Service service) {
+        return service.hosts().stream()
+                .map(host -> HostPattern.sample(host.text()))
+                .findFirst()
+                .orElse(service.name().value());
+    }
+
+    private static String curl(String host, boolean tls, Endpoint server, String path) {
+        return "curl -H 'Host: " + host + "' -H 'X-Forwarded-Proto: https' " + (tls ? "-k 'https" : "'http") + "://"
+                + server + path.replace("'", "%27") + "'";
+    }
+
+    /** Returns true if that node's proxy can reach the application without another node's Traefik. */
+    boolean isReachedBy(Service service, NodeName node) {
+        return service.route().isEmpty()
+                || service.backends().stream()
+                        .filter(backend -> backend.node().equals(node))
+                        .flatMap(backend -> healthTracker.of(backend.id()).stream())
+                        .anyMatch(health -> health.verdict().status() != BackendVerdict.Status.ABSENT);
+    }
+}

@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.features.traefik;
+
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
+import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.fleet.peers.NodeReportSection;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.health.probe.ProbeRequestCountExchange;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.report.overview.OverviewInput;
+import org.bolabaden.outrider.report.stages.ProxyWatch;
+import org.bolabaden.outrider.report.traffic.EdgeRequests;
+import org.bolabaden.outrider.report.traffic.traefik.TraefikRequests;
+import org.bolabaden.outrider.sidecar.Feature;
+import org.bolabaden.outrider.sidecar.StageContext;
+import org.bolabaden.outrider.support.observe.DynamicLabelMeters;
+import org.bolabaden.outrider.support.observe.ReportSection;
+import org.bolabaden.outrider.support.observe.ScrapedSeries;
+
+/** Reads the routers and the metrics of this node's Traefik, and writes the small files beside its outputs. */
+@Singleton
+public record TraefikFeature(
+        ProxyFileWriter writer,
+        RoutingDecisionLoop discoveryLoop,
+        LiveRouterPlanner routerPlanner,
+        TraefikMetricsExporter traefikMetrics)
+        implements Feature, ProxyWatch.Watched {
+    @Produces
+    @Singleton
+    static ProxyFileWriter files(StageContext context) {
+        return new ProxyFileWriter(context.events());
+    }
+
+    @Produces
+    @Singleton
+    static LiveRouterPlanner routers(
+            StageContext context,
+            RoutingDecisionLoop discovery,
+            PeerReportTracker peers,
+            Provider<OutputUpdateLoop> outputs) {
+        Supplier<Peers> known = peers.known(discovery.running());
+        return LiveRouterPlanner.following(
+                discovery.poller().health(),
+                discovery::running,
+                () -> known.get().protectedSites(),
+                () -> outputs.get().renderSoon(),
+                context.events());
+    }
+
+    @Produces
+    @Singleton
+    static TraefikMetricsExporter metrics(StageContext context, RunningConfiguration running) {
+        return new TraefikMetricsExporter(
+                () -> running.settings().traefik().metrics(),
+                () -> running.services().services().keySet(),
+                context.events());
+    }
+
+    @Produces
+    @Singleton
+    static EdgeRequests requests(
+            TraefikMetricsExporter metrics,
+            RoutingDecisionLoop discovery,
+            ProbeRequestCountExchange checks,
+            HealthTracker health) {
+        return new TraefikRequests(metrics, discovery.poller(), checks, health);
+    }
+
+    @Override
+    public List<Stage> stages() {
+        return List.of(writer, discoveryLoop.poller(), traefikMetrics);
+    }
+
+    @Override
+    public void register(DynamicLabelMeters meters, ScrapedSeries series) {
+        traefikMetrics.register(meters);
+        series.add(traefikMetrics);
+    }
+
+    @Override
+    public Optional<ReportSection> reportSection() {
+        return NodeReportSection.of(report -> report.withProtectedSites(routerPlanner.protectedSites()));
+    }
+
+    @Override
+    public String proxy() {
+        return OverviewInput.TRAEFIK;
+    }
+
+    @Override
+    public Optional<String> deadReason() {
+        return routerPlanner.silence();
+    }
+}

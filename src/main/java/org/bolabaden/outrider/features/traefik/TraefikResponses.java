@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.features.traefik;
+
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.peers.PeerReportTracker;
+import org.bolabaden.outrider.fleet.routing.DiscoveryRoutingResult;
+import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
+import org.bolabaden.outrider.health.outliers.EdgeResponses;
+import org.bolabaden.outrider.health.outliers.SaturatedBackendAnnouncements;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/** Gives the weights what Traefik has counted, and what the other nodes say of their copies. */
+@Singleton
+final class TraefikResponses implements EdgeResponses {
+    private final RoutingDecisionLoop discoveryLoop;
+    private final PeerReportTracker peerTracker;
+    private final TraefikMetricsExporter traefikMetrics;
+    private final RouterRequestCounts routerCounts;
+    private final MemoizedResult<Map<String, List<String>>> counted = new MemoizedResult<>();
+
+    TraefikResponses(
+            RoutingDecisionLoop discoveryLoop, PeerReportTracker peerTracker, TraefikMetricsExporter traefikMetrics) {
+        this.discoveryLoop = discoveryLoop;
+        this.peerTracker = peerTracker;
+        this.traefikMetrics = traefikMetrics;
+        this.routerCounts = new RouterRequestCounts(traefikMetrics, discoveryLoop.poller());
+    }
+
+    @Override
+    public Optional<Map<String, ResponseCounts>> ofServices() {
+        return traefikMetrics.responses();
+    }
+
+    @Override
+    public Optional<Map<String, ResponseCounts>> ofRouters() {
+        return routerCounts.get();
+    }
+
+    @Override
+    public void readSoon() {
+        traefikMetrics.readSoon();
+    }
+
+    @Override
+    public Map<String, List<String>> routers() {
+        return discoveryLoop
+                .poller()
+                .running()
+                .map(traefik -> counted.of(List.of(traefik.http()), traefik.http()::countedServices))
+                .orElse(Map.of());
+    }
+
+    @Override
+    public Set<ServiceName> unlikeAccessControl() {
+        return discoveryLoop
+                .routing()
+                .discovered()
+                .map(DiscoveryRoutingResult::accessControlMismatches)
+                .orElse(Set.of());
+    }
+
+    @Override
+    public SaturatedBackendAnnouncements fullCopies() {
+        return new SaturatedBackendAnnouncements(
+                (node, service) -> peerTracker.fleet().isFull(node, service), discoveryLoop.healthyRoutes()::full);
+    }
+}

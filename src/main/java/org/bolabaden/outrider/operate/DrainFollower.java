@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.operate;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.haproxy.sessions.BackendSessionCounter;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainImpact;
+import org.bolabaden.outrider.health.drain.DrainRefusedException;
+import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+
+/** What follows a drain besides this node's HAProxy: Traefik and the other nodes. The defaults follow nothing. */
+public interface DrainFollower {
+    /** The closing of a whole site, whose clients get a maintenance page. */
+    @FunctionalInterface
+    interface SiteClosing {
+        /** Returns the drain of the site itself. */
+        Drain close(DrainRequest request, DrainImpact.Input input, Consumer<String> warnings)
+                throws DrainRefusedException;
+    }
+
+    /** Passes a change of this node's drains on. Never blocks. */
+    default void onChange() {}
+
+    /** Returns true if another node answers, and so would follow a drain. */
+    default boolean reachesPeers() {
+        return false;
+    }
+
+    /** Returns the backends that are healthy although this node does not check them. */
+    default Set<BackendId> healthyCopies() {
+        return Set.of();
+    }
+
+    /** Returns how the site that the target names is closed; empty if it names none with a maintenance page. */
+    default Optional<SiteClosing> site(DrainTarget target, Consumer<String> warnings) {
+        return Optional.empty();
+    }
+
+    /** Adds the sessions of drained backends that HAProxy does not know. */
+    default void addSessions(Map<BackendId, BackendSessionCounter.Busy> busy) {}
+
+    /** Returns a warning if those sessions cannot be counted on this host. */
+    default Optional<String> uncounted() {
+        return Optional.empty();
+    }
+}

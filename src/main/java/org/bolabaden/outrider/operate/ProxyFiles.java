@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.operate;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/** The files that a feature renders for the proxies. The defaults are those of a sidecar that renders none. */
+public interface ProxyFiles {
+    /**
+     * Brings the files up to date with the latest plan, and blocks for at most that time.
+     *
+     * @param overwrite true to replace files that a user has edited
+     * @return true if a file is held back because of such an edit
+     */
+    default boolean render(boolean overwrite, Duration within) {
+        return false;
+    }
+
+    /** Asks for the files to be rendered, after a change that no plan shows. Never blocks. */
+    default void renderSoon() {}
+
+    /** Returns true if a proxy learns of drains from one of the files. */
+    default boolean carryDrains() {
+        return false;
+    }
+
+    /** Returns the user's own templates, and what they include. */
+    default Stream<Path> templates() {
+        return Stream.empty();
+    }
+}

@@ -1,0 +1,22 @@
+package org.bolabaden.outrider.report.traffic;
+
+import java.util.Map;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.observe.RequestCounts;
+
+/** The requests that a proxy other than HAProxy has counted. The defaults are those of a node without one. */
+public interface EdgeRequests {
+    /** Returns true if that proxy's counters can be read. */
+    default boolean isUp() {
+        return false;
+    }
+
+    /** Has the counters read anew. Blocks. */
+    default void refresh() {}
+
+    /** Returns the clients' requests of each service since the last call. Calls never overlap. */
+    default Map<ServiceName, RequestCounts> grown(Registry registry) {
+        return Map.of();
+    }
+}

@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.probe.CheckThrottlePolicy;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeMetrics;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.ReducedCheckFrequencyPolicy;
+
+/**
+ * Takes the results of the probe engine, and counts them. It hands them to the features' filters while one is configured,
+ * and else straight to the core.
+ */
+final class FilteredChecks implements ProbeListener, ReducedCheckFrequencyPolicy, Stage {
+    private final Supplier<Features> features;
+    private final ProbeMetrics metrics;
+    private final ProbeListener core;
+    private volatile List<CheckFilter> filters = List.of();
+    private volatile ProbeListener first;
+
+    FilteredChecks(Supplier<Features> features, ProbeMetrics metrics, ProbeListener core) {
+        this.features = features;
+        this.metrics = metrics;
+        this.core = core;
+        this.first = core;
+    }
+
+    /** The probe engine must get each configuration after this stage, so that no result passes a filter by. */
+    @Override
+    public void configure(Configuration running) {
+        filters = features.get().all().stream()
+                .flatMap(feature -> feature.checkFilter(running).stream())
+                .toList();
+        ProbeListener chain = core;
+        for (CheckFilter filter : filters.reversed()) {
+            chain = filter.before(chain);
+        }
+        first = chain;
+    }
+
+    @Override
+    public void onStart(Backend backend, long lateNanos) {
+        metrics.onStart(lateNanos);
+    }
+
+    @Override
+    public Duration onResult(Backend backend, ProbeResult result) {
+        metrics.onResult(backend, result);
+        return first.onResult(backend, result);
+    }
+
+    @Override
+    public Optional<Duration> skip(Backend backend, boolean doubted) {
+        return first.skip(backend, doubted);
+    }
+
+    @Override
+    public Optional<CheckThrottlePolicy> charge(Backend backend, boolean doubted) {
+        return first.charge(backend, doubted);
+    }
+
+    @Override
+    public Optional<Duration> extraCheck(Backend backend, ProbeResult failed) {
+        return first.extraCheck(backend, failed);
+    }
+
+    @Override
+    public Optional<Duration> pace(BackendId backend, BackendVerdict.Status settled) {
+        for (CheckFilter filter : filters) {
+            Optional<Duration> slower = filter.pace(backend, settled);
+            if (slower.isPresent()) {
+                return slower;
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.sidecar;
+
+import io.quarkus.arc.WithCaching;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.apply.haproxy.HaproxySyncStage;
+import org.bolabaden.outrider.apply.haproxy.LocalHaproxy;
+import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
+import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.outliers.EdgeResponses;
+import org.bolabaden.outrider.health.outliers.OutlierDetectionStage;
+import org.bolabaden.outrider.health.sentinel.PrimaryTrackingStage;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
+import org.bolabaden.outrider.plan.HealthEventReporter;
+import org.bolabaden.outrider.plan.LatestPlan;
+import org.bolabaden.outrider.plan.PlannerThread;
+import org.bolabaden.outrider.plan.Routing;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+
+/** Makes the stages between the verdicts and HAProxy: the primaries, the weights, the planner and the runtime socket. */
+final class PlanWiring {
+    private PlanWiring() {}
+
+    @Produces
+    @Singleton
+    static LatestPlan plans() {
+        return new LatestPlan();
+    }
+
+    @Produces
+    @Singleton
+    static PlannerThread planner(StageContext context, @WithCaching Provider<PlanLoop> loop) {
+        return new PlannerThread(request -> loop.get().plan(request), context.events());
+    }
+
+    @Produces
+    @Singleton
+    static HealthEventReporter healthEvents(
+            StageContext context,
+            RunningConfiguration configuration,
+            Routing routing,
+            DrainManager drains,
+            HealthTracker health) {
+        return new HealthEventReporter(
+                context.events(), configuration::services, drains::inForce, routing::ended, health, context.clock());
+    }
+
+    @Produces
+    @Singleton
+    static PrimaryTrackingStage primaries(
+            StageContext context,
+            @Connector("redis-sentinel") SentinelConnector sentinels,
+            HealthCheckStages checks,
+            PlannerThread planner,
+            ConfigurationWiring.Loaded loaded) {
+        PrimaryTrackingStage primaries = new PrimaryTrackingStage(
+                sentinels,
+                context.stateDirectory(),
+                checks.addresses,
+                planner::replan,
+                context.events(),
+                context.clock());
+        primaries.adoptPools(loaded.formerPools());
+        return primaries;
+    }
+
+    @Produces
+    @Singleton
+    static OutlierDetectionStage outliers(
+            StageContext context,
+            HealthCheckStages checks,
+            LatestPlan plans,
+            PlannerThread planner,
+            LocalHaproxy haproxy,
+            EdgeResponses edge) {
+        return new OutlierDetectionStage(
+                new OutlierDetectionStage.Inputs(
+                        plans::plan,
+                        checks.health,
+                        service -> haproxy.stage()
+                                .map(stage -> stage.balancing(service))
+                                .orElse(PoolBalancingConfig.BY_REGISTRY),
+                        () -> haproxy.stage().flatMap(HaproxySyncStage::responses),
+                        edge::ofServices,
+                        edge::readSoon,
+                        edge::routers,
+                        edge::ofRouters,
+                        edge::unlikeAccessControl,
+                        edge.fullCopies(),
+                        checks::probeOnce),
+                context.stateDirectory(),
+                planner::replan,
+                context.events());
+    }
+
+    @Produces
+    @Singleton
+    static HaproxyMetrics haproxyMetrics(
+            StageContext context,
+            HealthEventReporter healthEvents,
+            @WithCaching Provider<LocalHaproxy> haproxy,
+            @WithCaching Provider<Features> features) {
+        return new HaproxyMetrics(context.meters(), plan -> {
+            features.get().tell(listener -> listener.onApplied(plan));
+            haproxy.get()
+                    .stage()
+                    .flatMap(HaproxySyncStage::lastPlan)
+                    .ifPresent(applied -> healthEvents.weighed(applied, haproxy.get()::proxies));
+        });
+    }
+
+    @Produces
+    @Singleton
+    static LocalHaproxy haproxy(
+            StageContext context,
+            HaproxyMetrics metrics,
+            PrimaryTrackingStage primaries,
+            HaproxyHealthFeedback feedback) {
+        Optional<HaproxySyncStage> stage = HaproxySyncStage.of(
+                context.settings(),
+                context.events(),
+                new HaproxySyncStage.Listeners(metrics, primaries::noted, feedback::onFirstSeen, feedback));
+        stage.ifPresent(_ -> metrics.registerUp(context.meters()));
+        return new LocalHaproxy(stage);
+    }
+}

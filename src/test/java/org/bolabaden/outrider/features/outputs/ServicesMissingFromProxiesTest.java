@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.features.outputs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.apply.render.OutputStatus.State;
+import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServicesMissingFromProxiesTest {
+    private final Registry registry = TestBackends.registry(
+            DiscoveredServices.of("own.test")
+                    .here("alder", "https://10.8.0.1:443")
+                    .build(),
+            DiscoveredServices.of("shop.test")
+                    .at("birch", "https://10.8.0.2:443")
+                    .build(),
+            DiscoveredServices.of("wiki.test")
+                    .at("birch", "https://10.8.0.2:443")
+                    .build(),
+            TestBackends.service(TestBackends.peer("db", "birch", 5432)));
+    private final ServicesMissingFromProxies unrendered = new ServicesMissingFromProxies();
+
+    @TempDir
+    Path directory;
+
+    private List<String> missing(String input, String file, State state, Set<String> inHaproxy) {
+        Template template = new Template(input, directory.resolve(file), List.of(), List.of());
+        return unrendered.of(
+                new OutputStatus(template, state, Optional.empty(), Instant.EPOCH),
+                List.of(template),
+                registry,
+                inHaproxy);
+    }
+
+    @Test
+    void theSitesThatTraefiksOldFileLacksAreMissingButForThoseOfOwnContainers() throws IOException {
+        assertThat(missing("gone.tmpl", "traefik.yaml", State.REJECTED, Set.of()))
+                .containsExactlyInAnyOrder("shop.test", "wiki.test");
+
+        Files.writeString(directory.resolve("traefik.yaml"), "rule: Host(`shop.test`) || Host(`old.wiki.test`)");
+
+        assertThat(missing("gone.tmpl", "traefik.yaml", State.FAILED, Set.of())).containsExactly("wiki.test");
+        assertThat(missing("gone.tmpl", "traefik.yaml", State.LIVE, Set.of())).isEmpty();
+    }
+
+    @Test
+    void aTcpServiceIsMissingUnlessHaproxyHasItFromAnotherFile() {
+        assertThat(missing("tcp.tmpl", "a.cfg", State.REJECTED, Set.of())).containsExactly("db");
+        assertThat(missing("tcp.tmpl", "a.cfg", State.REJECTED, Set.of("db"))).isEmpty();
+    }
+}
