@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.bolabaden</groupId>
   <artifactId>outrider</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <name>Outrider</name>
   <description>The sidecar beside HAProxy and Traefik that makes any node answer for any service.</description>
 

@@ -82,11 +82,11 @@ services:
   outrider:
     <<: *service
     profiles: [edge]
-    image: outrider-edge:0.7.0
+    image: outrider-edge:0.8.0
     build:
       context: ..
       dockerfile: src/main/docker/Dockerfile.edge
-      args: {OUTRIDER: "outrider:0.7.0", HAPROXY: "3.2.30"}
+      args: {OUTRIDER: "outrider:0.8.0", HAPROXY: "3.2.30"}
     # Outrider checks backends on the host's loopback too, and peers reach it at NODE_ADDRESS.
     network_mode: host
     read_only: true

@@ -67,10 +67,10 @@ build_images() { # DIRECTORY
     # The steps of Outrider's own images that need the network, or much time: builds on the hosts find them done.
     mkdir -p "$context/target"
     cp "$CI/docker-images/traefik-entrypoint" "$context/target/outrider"
-    quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.native" --target prebuilt -t outrider:0.7.0 "$context"
-    quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.edge" -t outrider-edge:0.7.0 "$context"
+    quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.native" --target prebuilt -t outrider:0.8.0 "$context"
+    quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.edge" -t outrider-edge:0.8.0 "$context"
     quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.jvm" --target jdk -t outrider:jdk "$context"
-    inside "$builder" docker rmi outrider:0.7.0 outrider-edge:0.7.0 outrider:jdk >/dev/null
+    inside "$builder" docker rmi outrider:0.8.0 outrider-edge:0.8.0 outrider:jdk >/dev/null
     stop_daemon "$builder"
     mv "$HOSTS/$builder/data" "$1"
     rm -rf "$context"
