@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A limit of docs/limits.md or docs/status.md. It follows from the change and the client alone, and {@link Judgement}
- * allows only what it says.
+ * A limit of docs/reference/labels.md#what-probes-miss or docs/reference/services.md#what-outrider-leaves-out. It
+ * follows from the change and the client alone, and {@link Judgement} allows only what it says.
  */
 enum Limit {
     /** Other nodes than the container's own may call its site well for {@link #FROZEN_CONTAINER_SHOWN}. */

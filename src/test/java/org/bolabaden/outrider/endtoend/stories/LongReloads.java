@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LongReloads {
     private static final int RELOADS = 50;
-    // These two stand in docs/limits.md.
+    // These two stand in docs/reference/installer.md#capacity.
     private static final int OLD_WORKERS = 16;
     private static final long BOUND_MIB = 250;
 

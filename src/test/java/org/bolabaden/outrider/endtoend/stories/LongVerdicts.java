@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The oracle's rule on verdicts, with its limits of time. It needs a machine that does nothing else. */
 class LongVerdicts {
     private static final Duration LIMIT = Duration.ofSeconds(10);
-    // docs/limits.md: clients who give up look like long polls, or like one who has left a page.
+    // docs/reference/labels.md#what-probes-miss: clients who give up look like long polls, or like one who has left.
     private static final Duration LIMIT_FOR_INNER_PAGES_THAT_HANG = Duration.ofSeconds(30);
     private static final Duration WATCHED_PAST_THE_LIMIT = Duration.ofSeconds(10);
     private static final Duration LOAD_TIME = Duration.ofMinutes(2);

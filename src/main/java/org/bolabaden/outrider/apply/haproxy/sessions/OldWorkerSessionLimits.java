@@ -30,8 +30,8 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
  */
 final class OldWorkerSessionLimits {
     /**
-     * Each worker holds its own copy of the configuration and the CAs. docs/limits.md states the memory of so
-     * many.
+     * Each worker holds its own copy of the configuration and the CAs. docs/reference/installer.md#capacity states
+     * the memory of so many.
      */
     static final int MAX_WORKERS = 16;
 
