@@ -27,7 +27,16 @@ only_public_address() {
     if [ ${#found[@]} -eq 1 ]; then echo "${found[0]}"; fi
 }
 
-docker_networks() { ip -o addr show | awk '$2 ~ /^(docker|podman|virbr|lx[cd]br|br-[0-9a-f]+$)/ { printf "%s ", $4 }'; }
+# Only Docker knows that a bridge with a name of the owner's is one of its networks.
+named_bridges() {
+    docker network ls --quiet --filter driver=bridge 2>/dev/null |
+        xargs -r docker network inspect --format '{{index .Options "com.docker.network.bridge.name"}}' 2>/dev/null | tr '\n' ' ' || true
+}
+
+docker_networks() {
+    ip -o addr show | awk -v named=" $(named_bridges) " '
+        $2 ~ /^(docker|podman|virbr|lx[cd]br|br-[0-9a-f]+$)/ || index(named, " " $2 " ") { printf "%s ", $4 }'
+}
 
 # Debian gives a host's own name the address 127.0.1.1. On the other nodes that name still means this host.
 loopback_names() {
