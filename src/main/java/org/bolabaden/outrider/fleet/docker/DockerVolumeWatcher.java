@@ -103,7 +103,7 @@ final class DockerVolumeWatcher {
             volumes.listed(list.get(), now);
             outdated = false;
         }
-        volumes.usedBy(containers, now);
+        volumes.usedBy(containers);
         started.retainAll(containers
                 .valueStream()
                 .map(listed -> listed.path("Id").asText())

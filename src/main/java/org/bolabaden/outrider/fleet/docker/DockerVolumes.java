@@ -22,17 +22,18 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 /**
  * Follows this node's volumes: which of them are on its own disk, and which began empty. Not thread-safe.
  *
- * <p>Docker tells nothing of a volume's content, so its history decides. A volume <i>began empty</i> if an application
- * ran with it within {@link #SAME_COMMAND} of its creation, as under {@code docker compose up} or {@code run}. It is
- * <i>prepared</i> if it waited for longer, or once a helper container could write to it while no application ran with
- * it. That ends with the removal of the application that has run with it, which may go on elsewhere. Of the volumes
- * that were there before Outrider, neither is known.
+ * <p>Docker tells nothing of a volume's content, so its history decides. A new volume <i>began empty</i>. It is
+ * <i>prepared</i> instead once a helper container could write to it while no application ran with it. That ends with
+ * the removal of the application that has run with it, which may go on elsewhere. Of the volumes that were there before
+ * Outrider, neither is known.
+ *
+ * <p>Time prepares no volume, since an empty one also waits for a slow dependency, or for a copy that nobody makes.
  *
  * <p>A volume is new if the last list lacked it. Docker 20.10 sends {@code create} for existing volumes too, and its
  * {@code CreatedAt} moves whenever a file is added.
  */
 final class DockerVolumes {
-    private static final Duration SAME_COMMAND = Duration.ofSeconds(15);
+    private static final Duration JUST_MADE = Duration.ofSeconds(15);
     private static final Pattern ANONYMOUS = Pattern.compile("\\p{XDigit}{64}");
 
     /** The types of the local driver, and the names of other drivers, whose data is not on this node's disk. */
@@ -41,28 +42,21 @@ final class DockerVolumes {
 
     private final Map<String, Optional<DataMount.Kind>> kinds = new HashMap<>();
     private final Map<String, Instant> madeEmpty;
-    private final Map<String, Instant> unused;
     private final Set<String> prepared;
     private final Set<String> takenUp = new HashSet<>();
     private final Map<String, Set<String>> mountedBy = new HashMap<>();
     private Set<String> inUse = Set.of();
     private boolean listedBefore;
 
-    /**
-     * What outlasts a restart.
-     *
-     * @param unused since when each new volume waits for an application
-     */
+    /** What outlasts a restart. */
     @RegisterForReflection
-    record History(Map<String, Instant> madeEmpty, Map<String, Instant> unused, List<String> prepared)
-            implements JsonRecord {
-        static final History NONE = new History(Map.of(), Map.of(), List.of());
+    record History(Map<String, Instant> madeEmpty, List<String> prepared) implements JsonRecord {
+        static final History NONE = new History(Map.of(), List.of());
     }
 
     /** Starts with what an earlier process saw. */
     DockerVolumes(History earlier) {
         this.madeEmpty = new HashMap<>(earlier.madeEmpty());
-        this.unused = new HashMap<>(earlier.unused());
         this.prepared = new HashSet<>(earlier.prepared());
     }
 
@@ -91,10 +85,7 @@ final class DockerVolumes {
     }
 
     History history() {
-        return new History(
-                new TreeMap<>(madeEmpty),
-                new TreeMap<>(unused),
-                prepared.stream().sorted().toList());
+        return new History(new TreeMap<>(madeEmpty), prepared.stream().sorted().toList());
     }
 
     boolean isPrepared(String name) {
@@ -119,11 +110,8 @@ final class DockerVolumes {
         for (JsonNode volume : response.path("Volumes")) {
             String name = volume.path("Name").asText();
             Optional<DataMount.Kind> kind = kind(name, volume);
-            if (!knows(name) && kind.equals(Optional.of(DataMount.Kind.VOLUME)) && isNew(volume, now)) {
-                if (listedBefore) {
-                    madeEmpty.put(name, now);
-                }
-                unused.put(name, now);
+            if (listedBefore && !knows(name) && kind.equals(Optional.of(DataMount.Kind.VOLUME)) && isNew(volume, now)) {
+                madeEmpty.put(name, now);
             }
             kinds.put(name, kind);
             names.add(name);
@@ -137,7 +125,7 @@ final class DockerVolumes {
     }
 
     private Stream<Set<String>> allKnown() {
-        return Stream.of(kinds.keySet(), madeEmpty.keySet(), unused.keySet(), prepared, takenUp);
+        return Stream.of(kinds.keySet(), madeEmpty.keySet(), prepared, takenUp);
     }
 
     /** Records that a container has got the volume to write to. The next list of containers tells what it is. */
@@ -148,7 +136,7 @@ final class DockerVolumes {
     }
 
     /** Takes Docker's list of all containers. */
-    void usedBy(JsonNode containers, Instant now) {
+    void usedBy(JsonNode containers) {
         // A volume that has been judged without Docker's word must not count as new later.
         containers
                 .valueStream()
@@ -168,12 +156,6 @@ final class DockerVolumes {
             }
         });
         mountedBy.clear();
-        Map.copyOf(unused).forEach((name, since) -> {
-            if (since.plus(SAME_COMMAND).isBefore(now)) {
-                prepare(name);
-            }
-        });
-        unused.keySet().removeAll(inUse);
         endPreparations(containers);
     }
 
@@ -194,7 +176,6 @@ final class DockerVolumes {
 
     private void prepare(String name) {
         madeEmpty.remove(name);
-        unused.remove(name);
         takenUp.remove(name);
         prepared.add(name);
     }
@@ -228,7 +209,7 @@ final class DockerVolumes {
         try {
             return OffsetDateTime.parse(volume.path("CreatedAt").asText())
                     .toInstant()
-                    .plus(SAME_COMMAND)
+                    .plus(JUST_MADE)
                     .isAfter(now);
         } catch (DateTimeParseException untold) {
             return false;

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
  * The data that a container keeps on its own node: its mounts, and those of the containers that it depends on.
  * Immutable.
  *
- * @param prepared the volumes among them that were made beforehand or that another container has written, as in a move
- *     or a restore. Only their own node knows that
+ * @param prepared the volumes among them that another container has written, as in a move or a restore. Only their own
+ *     node knows that
  */
 public record OwnData(List<DataMount> mounts, Set<String> prepared) {
 

@@ -151,18 +151,19 @@ class DockerVolumeWatcherTest {
     }
 
     @Test
-    void oneThatHasWaitedForItsContainerIsPrepared() {
+    void oneThatHasOnlyWaitedForItsContainerIsStillEmpty() {
         createVolume();
-        now = now.plusSeconds(16);
+        now = now.plusSeconds(3_600);
 
-        assertThat(startApplication().prepared()).containsExactly(VOLUME);
+        assertThat(startApplication().prepared()).isEmpty();
+        assertThat(beganEmpty(data())).isTrue();
     }
 
     @Test
     void aRestartOfOutriderDuringAMoveLosesNoPreparation() {
         createVolume();
         watcher = new DockerVolumeWatcher(state, _ -> {});
-        now = now.plusSeconds(16);
+        tell("mount", "tar", true);
         removeApplication();
         watcher = new DockerVolumeWatcher(state, _ -> {});
 

@@ -39,8 +39,8 @@ public final class SimulatedDocker {
     }
 
     /** Works like {@link #listed}, with the history of these volumes. */
-    public LocalPublishedServices listedAt(JsonNode all, Instant now) throws IOException {
-        volumes.usedBy(all, now);
+    public LocalPublishedServices listedWithHistory(JsonNode all) throws IOException {
+        volumes.usedBy(all);
         ContainerData data = new ContainerData(all, volumes);
         return seen(ContainerListParser.read(all, data))
                 .with(ContainerStates.read(

@@ -148,7 +148,7 @@ final class HostOutrider {
         }
         Optional<LocalPublishedServices> before = docker;
         try {
-            docker = Optional.of(host.docker.listedAt(list, host.now()));
+            docker = Optional.of(host.docker.listedWithHistory(list));
         } catch (IOException noList) {
             throw new UncheckedIOException(noList);
         }

@@ -225,6 +225,21 @@ class OwnDataHoldersTest {
         assertThat(writes()).containsOnly("shop@node2");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aVolumeThatHasWaitedForItsContainerAndThatNobodyHasFilledGetsNoWrite(int target) {
+        down(up(1, "shop", "shop_data"));
+        node(1).removeVolume("shop_data");
+        node(target).createVolume("shop_data");
+        fleet.pass(Duration.ofMinutes(1));
+
+        up(target, "shop", "shop_data");
+
+        assertThat(writes()).containsOnly(NONE);
+        forget(3);
+        assertThat(writes()).containsOnly("shop@node" + target);
+    }
+
     @Test
     void aRenameWithACopyOfTheVolumeNeedsNoCommand() {
         down(up(1, "shop", "shop_data"));
