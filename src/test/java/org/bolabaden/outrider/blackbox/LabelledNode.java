@@ -101,6 +101,15 @@ final class LabelledNode implements AutoCloseable {
         traefik.write(LABELS, labels());
     }
 
+    /** Works like {@link #label}, for a server with a certificate of this node's authority. */
+    void labelHttps(String router, String rule, String server) {
+        traefik.write("transport.yaml", "http: {serversTransports: {own: {rootCAs: [%s]}}}".formatted(pki.ca()));
+        routers.put(router, "{rule: \"%s\", entryPoints: [websecure], tls: {}, service: %s}".formatted(rule, router));
+        services.put(
+                router, "{loadBalancer: {serversTransport: own, servers: [{url: \"https://%s\"}]}}".formatted(server));
+        traefik.write(LABELS, labels());
+    }
+
     /** More host names for an application, each with a router of its own. */
     void name(String router, List<String> hosts) {
         hosts.forEach(host ->

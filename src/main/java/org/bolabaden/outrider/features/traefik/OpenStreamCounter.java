@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
@@ -25,14 +24,19 @@ import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
  */
 record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) {
 
-    /** Returns how many of these connections to a backend of the service may carry a stream. */
-    long among(List<TcpConnectionIdleTimes> connections, Service service) {
+    /**
+     * Returns how many of these connections to a backend of the service may carry a stream.
+     *
+     * @param http1 true if all of them are known to carry HTTP/1 without TLS
+     */
+    long among(List<TcpConnectionIdleTimes> connections, boolean http1, Service service) {
         if (connections.isEmpty()) {
             return 0;
         }
-        // HTTP/2 mixes the data of all clients, so its times tell nothing.
+        // HTTP/2 mixes the data of all clients, so its times tell nothing. Traefik uses it with each HTTPS server
+        // that offers it. At a listed backend, Traefik's own health check would keep such a connection open for good.
         boolean http2 = service.route()
-                .map(DiscoveredRoute::http2)
+                .map(route -> route.http2() || !http1)
                 .orElse(service.protocol().http2());
         long possible = http2 ? connections.size() : tunnels(connections);
         return possible > 0 && service.route().isPresent() && haveAllEnded(connections) ? 0 : possible;

@@ -111,12 +111,14 @@ public final class TraefikDrainProgress {
         List<TcpConnectionIdleTimes> own = connections.stream()
                 .filter(connection -> backend.addresses().containsKey(connection.server()))
                 .toList();
+        boolean http1 =
+                own.stream().allMatch(connection -> backend.addresses().getOrDefault(connection.server(), false));
         return configuration
                 .services()
                 .service(id.service())
                 .filter(service -> isClosed(service))
                 .flatMap(service -> poller.running()
-                        .map(traefik -> new OpenStreamCounter(traefik, traefikMetrics).among(own, service)))
+                        .map(traefik -> new OpenStreamCounter(traefik, traefikMetrics).among(own, http1, service)))
                 .orElse(0L);
     }
 
