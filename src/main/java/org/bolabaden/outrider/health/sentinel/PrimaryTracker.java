@@ -14,6 +14,7 @@ import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.FirstListedState;
+import org.bolabaden.outrider.health.sentinel.decision.ImmutableMaps;
 import org.bolabaden.outrider.health.sentinel.decision.LastPrimaryDecision;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryState;
@@ -136,9 +137,7 @@ public final class PrimaryTracker {
             return Optional.empty();
         }
         PrimaryState after = change.apply(before);
-        Map<ServiceName, PrimaryState> next = new HashMap<>(states);
-        next.put(service, after);
-        states = Map.copyOf(next);
+        states = ImmutableMaps.with(states, service, after);
         return Optional.of(new Step(before, after));
     }
 

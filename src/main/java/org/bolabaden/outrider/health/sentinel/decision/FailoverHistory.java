@@ -49,9 +49,12 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
 
     /** Returns true if a failover has begun and no new primary is offered yet. */
     boolean awaits() {
-        return current.filter(failover -> failover.at(Kind.OFFERED).isEmpty()
-                        && failover.at(Kind.ABANDONED).isEmpty())
-                .isPresent();
+        return lacks(Kind.OFFERED) && lacks(Kind.ABANDONED);
+    }
+
+    /** Returns true if there is a current failover, and it has no such step yet. */
+    private boolean lacks(Kind kind) {
+        return current.isPresent() && current.get().at(kind).isEmpty();
     }
 
     FailoverHistory after(SentinelObservation observation, TrackedService tracked, LastPrimaryDecision primary) {
@@ -106,14 +109,14 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
 
     /** Drops the current failover if the primary came back before a leader was elected or another server offered. */
     private FailoverHistory recovered() {
-        return current.filter(failover -> failover.at(Kind.ELECTED).isEmpty()
-                        && failover.at(Kind.OFFERED).isEmpty())
-                .map(failover -> new FailoverHistory(past, Optional.empty()))
-                .orElse(this);
+        return lacks(Kind.ELECTED) && lacks(Kind.OFFERED) ? new FailoverHistory(past, Optional.empty()) : this;
     }
 
     private FailoverHistory promoted(SentinelObservation.Answered answered) {
-        return current.flatMap(Failover::to).filter(answered.redis()::equals).isPresent()
+        return lacks(Kind.PROMOTED)
+                        && current.flatMap(Failover::to)
+                                .filter(answered.redis()::equals)
+                                .isPresent()
                 ? step(Kind.PROMOTED, answered.at(), answered.redis().toString())
                 : this;
     }
@@ -123,9 +126,7 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
      * A leading Sentinel that dies reports no abort.
      */
     FailoverHistory settled(Instant now, String why) {
-        return current.filter(failover -> awaits() && quiet(failover, now)).isPresent()
-                ? step(Kind.ABANDONED, now, why)
-                : this;
+        return awaits() && quiet(current.orElseThrow(), now) ? step(Kind.ABANDONED, now, why) : this;
     }
 
     private static boolean quiet(Failover failover, Instant now) {
@@ -142,11 +143,13 @@ public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                         .at(offer.epoch())
                         .step(Kind.OFFERED, now, offer.reason());
             case FailoverDecision.Confirm confirm ->
-                current.filter(failover -> failover.at(Kind.OFFERED).isPresent()
-                                        && failover.epoch()
-                                                .filter(confirm.epoch()::equals)
-                                                .isPresent())
-                                .isPresent()
+                lacks(Kind.CONFIRMED)
+                                && current.filter(failover ->
+                                                failover.at(Kind.OFFERED).isPresent()
+                                                        && failover.epoch()
+                                                                .filter(confirm.epoch()::equals)
+                                                                .isPresent())
+                                        .isPresent()
                         ? step(Kind.CONFIRMED, now, confirm.reason())
                         : this;
             case FailoverDecision.Keep _, FailoverDecision.Depose _ -> this;

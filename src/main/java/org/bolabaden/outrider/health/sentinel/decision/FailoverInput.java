@@ -23,6 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param lastDecision the previous decision
  * @param now the time of the decision
  * @param voters the counted Sentinels that are not in TILT mode
+ * @param named the server that a majority of the voters names at the same epoch; there is at most one
  */
 record FailoverInput(
         SentinelQuorum quorum,
@@ -30,7 +31,8 @@ record FailoverInput(
         LastRoleReplies roles,
         LastPrimaryDecision lastDecision,
         Instant now,
-        List<Sentinel> voters) {
+        List<Sentinel> voters,
+        Optional<Named> named) {
     // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
     // ignored.
     static final Duration OUTLIER = Duration.ofSeconds(10);
@@ -48,6 +50,25 @@ record FailoverInput(
             LastPrimaryDecision lastDecision,
             Instant now) {
         this(quorum, heard, roles, lastDecision, now, votersAmong(heard, quorum, now));
+    }
+
+    private FailoverInput(
+            SentinelQuorum quorum,
+            Map<SentinelId, Sentinel> heard,
+            LastRoleReplies roles,
+            LastPrimaryDecision lastDecision,
+            Instant now,
+            List<Sentinel> voters) {
+        this(quorum, heard, roles, lastDecision, now, voters, namedBy(voters, quorum));
+    }
+
+    static FailoverInput of(SentinelReports reports, LastPrimaryDecision lastDecision) {
+        return new FailoverInput(reports.quorum(), reports.sentinels(), reports.roles(), lastDecision, reports.at());
+    }
+
+    /** Returns the same reports as the input of the decision after this one. */
+    FailoverInput after(LastPrimaryDecision decision) {
+        return new FailoverInput(quorum, heard, roles, decision, now, voters, named);
     }
 
     /** This runs dozens of times a second, so it uses no stream. */
@@ -75,10 +96,10 @@ record FailoverInput(
     }
 
     /**
-     * Returns the server that a majority of the Sentinels names at the same epoch; there is at most one. The leader of
-     * a failover is not counted: while it reconfigures the replicas, it gives the old address with the new epoch.
+     * The leader of a failover is not counted: while it reconfigures the replicas, it gives the old address with the
+     * new epoch.
      */
-    Optional<Named> named() {
+    private static Optional<Named> namedBy(List<Sentinel> voters, SentinelQuorum quorum) {
         List<Sentinel> witnesses = new ArrayList<>(voters);
         witnesses.removeIf(
                 sentinel -> sentinel.reply().flags().contains(SentinelMasterReply.Flag.FAILOVER_IN_PROGRESS));
@@ -108,9 +129,7 @@ record FailoverInput(
     Epoch latest() {
         Epoch latest = Epoch.ZERO;
         for (Sentinel sentinel : voters()) {
-            if (sentinel.ahead()
-                    .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
-                    .isEmpty()) {
+            if (sentinel.ahead().isEmpty() || !sentinel.ahead().get().isBefore(now.minus(OUTLIER))) {
                 latest = latest.max(sentinel.reply().epoch());
             }
         }
@@ -151,9 +170,7 @@ record FailoverInput(
 
     /** Whether the backend said a moment ago that it takes writes. */
     boolean saysMaster(Endpoint backend) {
-        return roles.fresh(backend)
-                .filter(role -> role instanceof RedisRole.Master)
-                .isPresent();
+        return roles.fresh(backend).orElse(null) instanceof RedisRole.Master;
     }
 
     /** Returns true if the backend said a moment ago that it is a replica of the other server. */

@@ -36,7 +36,7 @@ public record LastPrimaryDecision(
     }
 
     boolean is(Endpoint candidate) {
-        return primary.filter(candidate::equals).isPresent();
+        return candidate.equals(primary.orElse(null));
     }
 
     /** Returns true if no decision about the primary was ever made. */

@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.health.sentinel.replies.SentinelId;
 
@@ -25,12 +27,10 @@ record LastQuorumContact(Map<SentinelId, Instant> responses, Instant last) {
         Map<SentinelId, Instant> next = new HashMap<>(responses);
         next.put(viewed.sentinel(), viewed.at());
         next.keySet().retainAll(quorum.members());
-        Instant enough = next.values().stream()
-                .sorted(Comparator.reverseOrder())
-                .skip(Math.max(0, quorum.size() - quorum.majority()))
-                .findFirst()
-                .filter(last::isBefore)
-                .orElse(last);
-        return new LastQuorumContact(next, enough);
+        List<Instant> newestFirst = new ArrayList<>(next.values());
+        newestFirst.sort(Comparator.reverseOrder());
+        int tooFew = Math.max(0, quorum.size() - quorum.majority());
+        Instant enough = tooFew < newestFirst.size() ? newestFirst.get(tooFew) : last;
+        return new LastQuorumContact(next, enough.isAfter(last) ? enough : last);
     }
 }

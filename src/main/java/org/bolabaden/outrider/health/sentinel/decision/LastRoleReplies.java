@@ -83,16 +83,14 @@ public record LastRoleReplies(Map<Endpoint, RoleReply> replies, Instant listenin
      * response to a request from before the clock was set back has an unknown age.
      */
     private LastRoleReplies added(SentinelObservation.Answered answered) {
+        RoleReply known = replies.get(answered.redis());
         boolean late = answered.asked().isAfter(answered.at())
-                || Optional.ofNullable(replies.get(answered.redis()))
-                        .filter(known -> answered.asked().isBefore(known.asked()))
-                        .isPresent();
+                || (known != null && answered.asked().isBefore(known.asked()));
         if (late) {
             return new LastRoleReplies(replies, listening, answered.at());
         }
-        Map<Endpoint, RoleReply> next = new HashMap<>(replies);
-        next.put(answered.redis(), new RoleReply(answered.role(), answered.asked()));
-        return new LastRoleReplies(next, listening, answered.at());
+        RoleReply reply = new RoleReply(answered.role(), answered.asked());
+        return new LastRoleReplies(ImmutableMaps.with(replies, answered.redis(), reply), listening, answered.at());
     }
 
     /** Returns the backend's last response to ROLE, however old it is. */
@@ -102,9 +100,8 @@ public record LastRoleReplies(Map<Endpoint, RoleReply> replies, Instant listenin
 
     /** Returns the backend's last response to ROLE; empty if there is none from the last 1.5 s. */
     Optional<RedisRole> fresh(Endpoint backend) {
-        return Optional.ofNullable(replies.get(backend))
-                .filter(reply -> !reply.asked().isBefore(at.minus(FRESH)))
-                .map(RoleReply::role);
+        RoleReply reply = replies.get(backend);
+        return reply == null || reply.asked().isBefore(at.minus(FRESH)) ? Optional.empty() : Optional.of(reply.role());
     }
 
     /** Returns true if the backend has been asked for the given time without answering. */

@@ -104,7 +104,7 @@ public record Sentinel(
 
     /** Returns true if the Sentinel is in TILT mode, in which it distrusts its own clock. */
     boolean tilted(Instant now) {
-        return tilt.filter(begun -> begun.plus(MAX_TILT).isAfter(now)).isPresent();
+        return tilt.isPresent() && tilt.get().plus(MAX_TILT).isAfter(now);
     }
 
     /** Returns a copy with all times shifted by the step. */

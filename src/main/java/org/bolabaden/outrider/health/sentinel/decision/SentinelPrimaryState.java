@@ -22,6 +22,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param partition tells whether this node is cut off together with the primary
  * @param serving the backends that HAProxy had ready when it first answered
  * @param history the history of failovers
+ * @param input the reports and the latest decision as the rules read them. It is kept, because each observation is
+ *     followed by half a dozen questions about it.
  */
 public record SentinelPrimaryState(
         TrackedService tracked,
@@ -32,10 +34,34 @@ public record SentinelPrimaryState(
         boolean isolated,
         PartitionState partition,
         Set<BackendId> serving,
-        FailoverHistory history)
+        FailoverHistory history,
+        FailoverInput input)
         implements PrimaryState {
     public SentinelPrimaryState {
         serving = Set.copyOf(serving);
+    }
+
+    private SentinelPrimaryState(
+            TrackedService tracked,
+            LastPrimaryDecision lastDecision,
+            SentinelReports reports,
+            FailoverDecision decision,
+            Instant majorityAt,
+            boolean isolated,
+            PartitionState partition,
+            Set<BackendId> serving,
+            FailoverHistory history) {
+        this(
+                tracked,
+                lastDecision,
+                reports,
+                decision,
+                majorityAt,
+                isolated,
+                partition,
+                serving,
+                history,
+                FailoverInput.of(reports, lastDecision));
     }
 
     /**
@@ -103,7 +129,6 @@ public record SentinelPrimaryState(
 
     /** Returns true if the majority of the Sentinels names a healthy server that is not offered. */
     public boolean refusesTheNamed() {
-        FailoverInput input = input(reports);
         return input.named()
                 .filter(named -> !lastDecision.is(named.address()) && input.saysMaster(named.address()))
                 .isPresent();
@@ -141,16 +166,12 @@ public record SentinelPrimaryState(
     }
 
     private Map<BackendId, Precaution> precautions() {
-        return OtherServers.precautions(input(reports), tracked.listed());
-    }
-
-    FailoverInput input() {
-        return input(reports);
+        return OtherServers.precautions(input, tracked.listed());
     }
 
     @Override
     public boolean urgent() {
-        return partition.urgent(reports.at()) || expectsChange(input(reports));
+        return partition.urgent(reports.at()) || expectsChange(input);
     }
 
     private boolean expectsChange(FailoverInput input) {
@@ -168,7 +189,7 @@ public record SentinelPrimaryState(
 
     @Override
     public boolean needsCloseWatch() {
-        return PartitionState.isPossible(input(reports), tracked.ownHosts());
+        return PartitionState.isPossible(input, tracked.ownHosts());
     }
 
     /** Returns the Sentinels that are connected. */
@@ -181,10 +202,6 @@ public record SentinelPrimaryState(
         return reports.quorum();
     }
 
-    private FailoverInput input(SentinelReports updated) {
-        return new FailoverInput(updated.quorum(), updated.sentinels(), updated.roles(), lastDecision, updated.at());
-    }
-
     @Override
     public SentinelPrimaryState next(SentinelObservation observation) {
         return next(observation, FailoverRules::decide);
@@ -194,15 +211,16 @@ public record SentinelPrimaryState(
     SentinelPrimaryState next(
             SentinelObservation observation, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
         SentinelReports updated = reports.after(observation, tracked);
-        SentinelReports compared = input(updated)
-                .named()
-                .map(named -> updated.compared(named.epoch()))
-                .orElse(updated);
-        FailoverInput input = input(compared);
+        FailoverInput input = FailoverInput.of(updated, lastDecision);
+        if (input.named().isPresent()
+                && updated.needsComparing(input.named().get().epoch())) {
+            updated = updated.compared(input.named().get().epoch());
+            input = FailoverInput.of(updated, lastDecision);
+        }
         FailoverDecision next = rules.apply(input, tracked.listed().keySet());
         return decided(
                 input,
-                compared,
+                updated,
                 next,
                 nextPartition(observation, input, next),
                 history.after(observation, tracked, lastDecision));
@@ -242,16 +260,18 @@ public record SentinelPrimaryState(
                 .filter(limit -> !silent.plus(limit).isAfter(now))
                 .isPresent();
         boolean back = majority && (!isolated || proven(input, next));
+        LastPrimaryDecision latest = lastDecision(next, now).withoutStale(input::replicates);
         return new SentinelPrimaryState(
                 tracked,
-                lastDecision(next, now).withoutStale(input::replicates),
+                latest,
                 updated,
                 next,
                 last,
                 out || (isolated && !back),
                 nextPartition,
                 serving,
-                withAbandoned(input, next, nextHistory).decided(next, lastDecision, tracked, now));
+                withAbandoned(input, next, nextHistory).decided(next, lastDecision, tracked, now),
+                input.after(latest));
     }
 
     private static FailoverHistory withAbandoned(

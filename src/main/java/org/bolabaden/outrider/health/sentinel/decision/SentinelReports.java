@@ -67,9 +67,13 @@ public record SentinelReports(
         return new SentinelReports(shifted, places, nextRoles, quorum);
     }
 
-    private SentinelReports with(SentinelId id, Optional<Sentinel> updated) {
+    private SentinelReports with(SentinelId id, Sentinel updated) {
+        return new SentinelReports(ImmutableMaps.with(sentinels, id, updated), places, roles, quorum);
+    }
+
+    private SentinelReports without(SentinelId id) {
         Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
-        updated.ifPresentOrElse(sentinel -> next.put(id, sentinel), () -> next.remove(id));
+        next.remove(id);
         return new SentinelReports(next, places, roles, quorum);
     }
 
@@ -80,8 +84,7 @@ public record SentinelReports(
             return met.first(seen, tracked);
         }
         if (known.get().address().equals(seen.address())) {
-            SentinelReports next =
-                    met.with(seen.sentinel(), Optional.of(known.get().viewed(seen)));
+            SentinelReports next = met.with(seen.sentinel(), known.get().viewed(seen));
             return known.get().others().equals(seen.others()) ? next : next.counted(tracked);
         }
         // Two addresses claim this id: one Sentinel has two names, or another server poses as it. The first address
@@ -92,15 +95,14 @@ public record SentinelReports(
     }
 
     private SentinelReports first(SentinelObservation.Viewed seen, TrackedService tracked) {
-        return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(tracked);
+        return with(seen.sentinel(), Sentinel.first(seen)).counted(tracked);
     }
 
     private SentinelReports meeting(SentinelObservation.Viewed seen, TrackedService tracked) {
         if (seen.sentinel().equals(places.get(seen.address()))) {
             return this;
         }
-        Map<Endpoint, SentinelId> next = new HashMap<>(places);
-        next.put(seen.address(), seen.sentinel());
+        Map<Endpoint, SentinelId> next = ImmutableMaps.with(places, seen.address(), seen.sentinel());
         return new SentinelReports(sentinels, next, roles, quorum).counted(tracked);
     }
 
@@ -114,24 +116,28 @@ public record SentinelReports(
 
     private SentinelReports heard(SentinelObservation.Heard published, String master) {
         return known(published.sentinel(), published.address())
-                .map(known ->
-                        with(published.sentinel(), Optional.of(known.heard(published.event(), master, published.at()))))
+                .map(known -> with(published.sentinel(), known.heard(published.event(), master, published.at())))
                 .orElse(this);
     }
 
     private SentinelReports lost(SentinelObservation.Lost lost, TrackedService tracked) {
         return known(lost.sentinel(), lost.address()).isPresent()
-                ? with(lost.sentinel(), Optional.empty()).counted(tracked)
+                ? without(lost.sentinel()).counted(tracked)
                 : this;
+    }
+
+    /** Returns true if a Sentinel has got ahead of the majority's epoch, or no longer is. */
+    boolean needsComparing(Epoch agreed) {
+        for (Sentinel sentinel : sentinels.values()) {
+            if (sentinel.reply().epoch().after(agreed) != sentinel.ahead().isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns a copy that records since when each Sentinel's epoch has been ahead of the majority's. */
     SentinelReports compared(Epoch agreed) {
-        if (sentinels.values().stream()
-                .allMatch(sentinel -> sentinel.reply().epoch().after(agreed)
-                        == sentinel.ahead().isPresent())) {
-            return this;
-        }
         Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
         next.replaceAll((id, sentinel) -> sentinel.compared(agreed, at()));
         return new SentinelReports(next, places, roles, quorum);

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.health.sentinel.replies;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,10 @@ public sealed interface RedisRole {
     record Offsets(long written, List<Long> acknowledged) {
 
         public Offsets {
-            acknowledged =
-                    acknowledged.stream().sorted(Comparator.reverseOrder()).toList();
+            // A primary is asked five times a second, so this uses no stream.
+            List<Long> sorted = new ArrayList<>(acknowledged);
+            sorted.sort(Comparator.reverseOrder());
+            acknowledged = List.copyOf(sorted);
         }
 
         /** Returns the offset that this many replicas have reached; -1 if fewer are connected. */

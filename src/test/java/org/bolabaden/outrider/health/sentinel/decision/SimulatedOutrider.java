@@ -115,6 +115,9 @@ final class SimulatedOutrider {
     void step(SentinelObservation observation) {
         SentinelPrimaryState before = follower;
         follower = follower.next(observation, rules);
+        if (!follower.input().equals(FailoverInput.of(follower.reports(), follower.lastDecision()))) {
+            throw new IllegalStateException("the kept input is outdated after " + observation);
+        }
         witness.stepped(this, observation, before, follower);
         if (observation instanceof SentinelObservation.Viewed seen) {
             seen.others().forEach(this::discover);
