@@ -31,6 +31,7 @@ final class Handovers {
     private static final Duration USUAL_DOWN_AFTER = Duration.ofSeconds(1);
 
     private final SentinelConnector connector;
+    private final Supplier<Map<Endpoint, PrimaryInfo>> infos;
     private final EventSink events;
     private final Runnable whenChanged;
     private final long origin = System.nanoTime();
@@ -46,6 +47,7 @@ final class Handovers {
      */
     Handovers(SentinelConnector connector, EventSink events, Runnable whenChanged) {
         this.connector = connector;
+        this.infos = connector.infoSource();
         this.events = events;
         this.whenChanged = whenChanged;
     }
@@ -84,7 +86,7 @@ final class Handovers {
                         send(command, service, before == null ? step.handover().orElseThrow() : before));
         state.lastDecision()
                 .primary()
-                .map(connector.infos()::get)
+                .map(infos.get()::get)
                 .flatMap(PrimaryInfo::neededReplicas)
                 .ifPresent(needed -> neededReplicas.put(name, needed));
         return hold(state);

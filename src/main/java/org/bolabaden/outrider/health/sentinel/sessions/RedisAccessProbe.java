@@ -27,15 +27,16 @@ final class RedisAccessProbe {
         due = Deadline.now();
     }
 
+    boolean isDue() {
+        return due.hasPassed();
+    }
+
     /**
-     * Probes the server if that is due.
+     * Probes the server.
      *
      * @param listener is told why the server denies access, or that it does not; nothing if the server gives no answer
      */
-    void runIfDue(RedisConnector connector, ConnectionTarget target, Consumer<Optional<String>> listener) {
-        if (!due.hasPassed()) {
-            return;
-        }
+    void run(RedisConnector connector, ConnectionTarget target, Consumer<Optional<String>> listener) {
         due = Deadline.after(EVERY);
         connector
                 .connect(target, 0, TIMEOUT)

@@ -194,10 +194,11 @@ final class RolePollingSessions {
     }
 
     private void probeAccess(Server server) {
-        if (!dryRun.getAsBoolean()
+        if (server.access.isDue()
+                && !dryRun.getAsBoolean()
                 && server.services.values().stream()
                         .anyMatch(service -> service.source() instanceof PrimaryDetectionMethod.Sentinels)) {
-            server.access.runIfDue(connector, server.session.target(), denied -> {
+            server.access.run(connector, server.session.target(), denied -> {
                 if (!denied.equals(server.denied)) {
                     server.denied = denied;
                     // The remedy depends on whether the other servers have changed too.

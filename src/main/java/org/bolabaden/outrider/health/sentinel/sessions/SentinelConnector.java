@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
@@ -192,7 +193,20 @@ public class SentinelConnector implements InboundConnector {
 
     /** What the offered primaries have said about themselves, by address. */
     public Map<Endpoint, PrimaryInfo> infos() {
-        return Optional.ofNullable(sessions).map(all -> all.roles().infos()).orElse(Map.of());
+        return presentInfos();
+    }
+
+    /**
+     * Returns a source of {@link #infos} for a caller that asks at each observation. Quarkus puts a proxy and an
+     * interceptor in front of each method of a connector, which cost more than this answer.
+     */
+    public Supplier<Map<Endpoint, PrimaryInfo>> infoSource() {
+        return this::presentInfos;
+    }
+
+    private Map<Endpoint, PrimaryInfo> presentInfos() {
+        Sessions all = sessions;
+        return all == null ? Map.of() : all.roles().infos();
     }
 
     /** Returns what each connected Sentinel has said about the service's master. */
