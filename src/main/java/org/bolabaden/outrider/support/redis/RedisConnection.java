@@ -11,6 +11,7 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -31,6 +32,8 @@ public final class RedisConnection {
     private io.vertx.redis.client.@Nullable RedisConnection connection;
     private @Nullable PubSubDemultiplexer subscription;
     private @Nullable Throwable closedBy;
+    private String[] lastCommand = {};
+    private @Nullable Request lastRequest;
     private Consumer<List<String>> messages = message -> {};
     private Consumer<Throwable> end = why -> {};
 
@@ -97,12 +100,8 @@ public final class RedisConnection {
         if (subscribes && subscription == null) {
             subscription = new PubSubDemultiplexer(vertx, message -> messages.accept(message));
         }
-        Request request = Request.cmd(Command.create(command[0]));
-        for (int i = 1; i < command.length; i++) {
-            request.arg(command[i]);
-        }
         Future<Reply> sent = connection
-                .send(request)
+                .send(request(command))
                 .transform(done ->
                         closedBy == null ? VertxResponseConverter.outcome(done) : Future.failedFuture(closedBy));
         Future<Reply> pending = subscription == null ? sent : subscription.nextReply();
@@ -115,6 +114,18 @@ public final class RedisConnection {
         return pending.compose(reply -> reply instanceof Reply.Refusal refusal
                 ? Future.failedFuture(RedisErrorReplyException.of(refusal, command[0]))
                 : Future.succeededFuture(reply));
+    }
+
+    /** A connection is mostly asked the same again, and the client searches all commands for each new request. */
+    private Request request(String[] command) {
+        if (lastRequest == null || !Arrays.equals(command, lastCommand)) {
+            lastCommand = command.clone();
+            lastRequest = Request.cmd(Command.create(command[0]));
+            for (int i = 1; i < command.length; i++) {
+                lastRequest.arg(command[i]);
+            }
+        }
+        return lastRequest;
     }
 
     /** Sends a command with a time limit. After a {@link TimeoutException} the connection is no longer usable. */

@@ -70,6 +70,19 @@ class RedisConnectionTest {
         return server;
     }
 
+    /** Answers each command with its own words. */
+    private static ServerSocket echoing() throws IOException {
+        ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        Thread.ofVirtual().start(() -> {
+            try (Socket one = server.accept()) {
+                one.getInputStream().transferTo(one.getOutputStream());
+            } catch (IOException gone) {
+                // It was hung up on.
+            }
+        });
+        return server;
+    }
+
     private <T> T on(Supplier<Future<T>> work) throws Exception {
         CompletableFuture<T> done = new CompletableFuture<>();
         loop.runOnContext(begin -> work.get().onSuccess(done::complete).onFailure(done::completeExceptionally));
@@ -105,6 +118,20 @@ class RedisConnectionTest {
                     .isInstanceOf(RedisErrorReplyException.class)
                     .hasMessage("ERR two");
             assertThat(ends).isEmpty();
+        }
+    }
+
+    @Test
+    void eachCommandIsSentAsAskedAlsoAfterARepeatedOne() throws Exception {
+        try (ServerSocket server = echoing()) {
+            RedisConnection connection = open(server);
+
+            for (String command : List.of("ROLE", "ROLE", "INFO", "INFO a", "INFO a", "INFO b", "ROLE")) {
+                String[] words = command.split(" ", -1);
+
+                assertThat(String.join(" ", on(() -> connection.ask(words)).words()))
+                        .isEqualToIgnoringCase(command);
+            }
         }
     }
 
