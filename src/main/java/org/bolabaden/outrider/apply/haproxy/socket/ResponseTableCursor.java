@@ -109,7 +109,7 @@ public final class ResponseTableCursor {
     }
 
     private String cell(int column) {
-        return new String(line, begins[column], width(column)).replace("\"", "");
+        return row.substring(begins[column], begins[column] + width(column)).replace("\"", "");
     }
 
     private int width(int column) {

@@ -47,6 +47,9 @@ final class SocketQueue {
 
     /** Tells a caller what to do. One that is told to probe calls {@link #probed} afterwards. */
     synchronized Turn turn(boolean isLong) {
+        if (late.isEmpty() && probes.isEmpty()) {
+            return Turn.GO;
+        }
         if (probes.removeIf(LateResponse::hasEnded)) {
             late.forEach(LateResponse::overtake);
         }
