@@ -46,6 +46,8 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The picture of docs/development/architecture.md, held. */
 @Tag("untimed")
@@ -303,10 +305,11 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    @Test
-    void everyClassThatTheArchitecturePageNamesWithItsPackageExists() throws IOException {
+    @ParameterizedTest
+ @ValueSource(strings = {"architecture.md", "routing.md"})
+ void everyClassThatAnArchitecturePageNamesWithItsPackageExists(String page) throws IOException {
         List<String> named = Pattern.compile("`([a-z/]+)/([A-Z][A-Za-z]+)(\\.java)?`")
-                .matcher(Files.readString(Path.of("docs/development/architecture.md")))
+                .matcher(Files.readString(Path.of("docs/development", page)))
                 .results()
                 .map(path -> ROOT + path.group(1).replace('/', '.') + "." + path.group(2))
                 .toList();

@@ -110,15 +110,15 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactlyInAnyOrder(
-                        "sidecar.OutputUpdateTrigger",
+                        "features.outputs.OutputUpdateTrigger",
                         "sidecar.HaproxyRuntimeUpdateTrigger",
-                        "sidecar.ProxyFileWriteTrigger");
+                        "features.outputs.ProxyFileWriteTrigger");
         assertThat(callersOf(ROOT + "apply.haproxy.sync.HaproxyReconcileLoop", "submit"))
                 .containsExactly("sidecar.HaproxyRuntimeUpdateTrigger");
         assertThat(callersOf(ROOT + "apply.render.OutputUpdateLoop", "submit"))
-                .containsExactly("sidecar.OutputUpdateTrigger");
+                .containsExactly("features.outputs.OutputUpdateTrigger");
         assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFileWriter", "follow"))
-                .containsExactly("sidecar.ProxyFileWriteTrigger");
+                .containsExactly("features.outputs.ProxyFileWriteTrigger");
     }
 
     @Test
