@@ -306,8 +306,8 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
- @ValueSource(strings = {"architecture.md", "routing.md"})
- void everyClassThatAnArchitecturePageNamesWithItsPackageExists(String page) throws IOException {
+    @ValueSource(strings = {"architecture.md", "routing.md"})
+    void everyClassThatAnArchitecturePageNamesWithItsPackageExists(String page) throws IOException {
         List<String> named = Pattern.compile("`([a-z/]+)/([A-Z][A-Za-z]+)(\\.java)?`")
                 .matcher(Files.readString(Path.of("docs/development", page)))
                 .results()

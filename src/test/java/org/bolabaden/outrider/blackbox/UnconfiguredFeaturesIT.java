@@ -24,20 +24,23 @@ class UnconfiguredFeaturesIT {
         Path output = directory.resolve("dynamic.yml");
         try (Sidecar sidecar = new Sidecar(directory)
                 .watcher(WATCHER)
-                .services("version: 1\nhttp:\n  site: {backends: [{host: 127.0.0.1, port: %d}]}\n".formatted(Sidecar.freePort()))
+                .services("version: 1\nhttp:\n  site: {backends: [{host: 127.0.0.1, port: %d}]}\n"
+                        .formatted(Sidecar.freePort()))
                 .start()) {
             sidecar.awaitEvent("backend_down", _ -> true);
 
             assertThat(threads(sidecar))
                     .contains("probe", "planner")
-                    .doesNotContain("outputs", "proxy-files", "traefik-poller", "traefik-metrics", "distribution", "discovery");
+                    .doesNotContain(
+                            "outputs", "proxy-files", "traefik-poller", "traefik-metrics", "distribution", "discovery");
 
             sidecar.watcher(WATCHER + """
                     traefik: {metrics: "http://127.0.0.1:%d/metrics"}
                     templates: [{input: "builtin:traefik-http", output: %s}]
                     """.formatted(Sidecar.freePort(), output));
 
-            await().atMost(Sidecar.TIMEOUT).untilAsserted(() -> assertThat(output).content().contains("site"));
+            await().atMost(Sidecar.TIMEOUT)
+                    .untilAsserted(() -> assertThat(output).content().contains("site"));
             assertThat(threads(sidecar))
                     .contains("outputs", "proxy-files", "traefik-poller", "traefik-metrics")
                     .doesNotContain("distribution", "discovery");
