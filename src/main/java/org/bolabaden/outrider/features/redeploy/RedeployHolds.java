@@ -55,7 +55,6 @@ public final class RedeployHolds {
     private final LocalCopies localCopies;
     private final EventLog eventLog;
     private final RunningConfiguration configuration;
-    private final DrainManager drainManager;
     private final RoutingDecisionLoop discoveryLoop;
     private final PeerReportTracker peerTracker;
     private final TraefikDrainProgress traefikSessions;
@@ -100,7 +99,6 @@ public final class RedeployHolds {
         this.localCopies = localCopies;
         this.eventLog = eventLog;
         this.configuration = configuration;
-        this.drainManager = drainManager;
         this.discoveryLoop = discoveryLoop;
         this.peerTracker = peerTracker;
         this.traefikSessions = traefikSessions;
