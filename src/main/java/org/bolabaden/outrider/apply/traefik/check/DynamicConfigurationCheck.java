@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.traefik.check.HttpSectionCheck.Rules;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
@@ -72,33 +73,40 @@ public final class DynamicConfigurationCheck implements OutputCheck {
                 .toList();
         return ours.size() == 1 && ours.getFirst().template().isBuiltin()
                 ? ofBuiltIn(ours.getFirst())
-                : ofAll(ours, Optional.empty());
+                : ofAll(ours, Optional.empty(), Rules.CHECKED);
     }
 
     /**
      * Checks only the part that changed since the last text that passed. If that part has an error, the whole file is
-     * checked and reported.
+     * checked and reported. After a change beside the file all its names are checked again, but not its unchanged rules,
+     * which depend on no other file and take most of the time.
      */
     private List<String> ofBuiltIn(CandidateOutput candidate) {
         Path output = outputPath(candidate);
         Inputs now =
                 new Inputs(output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
         Optional<ProviderDirectory> siblings = Optional.of(now.siblings());
-        boolean stillRight = passed.filter(before -> before.inputs().equals(now))
-                .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
-                .filter(part -> ofAll(
-                                List.of(new CandidateOutput(candidate.template(), candidate.file(), part)), siblings)
-                        .isEmpty())
+        boolean stillRight = passed.filter(before -> before.inputs().dialect().equals(now.dialect()))
+                .filter(before -> changedPartPasses(before.text(), candidate, siblings))
+                .filter(before -> before.inputs().equals(now)
+                        || ofAll(List.of(candidate), siblings, Rules.KNOWN).isEmpty())
                 .isPresent();
-        List<String> errors = stillRight ? List.of() : ofAll(List.of(candidate), siblings);
+        List<String> errors = stillRight ? List.of() : ofAll(List.of(candidate), siblings, Rules.CHECKED);
         if (errors.isEmpty()) {
             passed = Optional.of(new Passed(candidate.text(), now));
         }
         return errors;
     }
 
+    private boolean changedPartPasses(String before, CandidateOutput candidate, Optional<ProviderDirectory> siblings) {
+        return ChangedServicesExtractor.of(before, candidate.text())
+                .map(part -> new CandidateOutput(candidate.template(), candidate.file(), part))
+                .filter(part -> ofAll(List.of(part), siblings, Rules.CHECKED).isEmpty())
+                .isPresent();
+    }
+
     /** Checks the candidates, and reads the files beside them unless the caller has done so. */
-    private List<String> ofAll(List<CandidateOutput> ours, Optional<ProviderDirectory> alreadyRead) {
+    private List<String> ofAll(List<CandidateOutput> ours, Optional<ProviderDirectory> alreadyRead, Rules rules) {
         Map<Path, ConfigFileErrors> errorsByFile = new LinkedHashMap<>();
         List<DynamicConfigFile> readable = new ArrayList<>();
         for (CandidateOutput candidate : ours) {
@@ -116,7 +124,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             if (own.lines().isEmpty()) {
                 ProviderDirectory siblings =
                         alreadyRead.orElseGet(() -> ProviderDirectory.of(file.path(), readable, errorsByFile.keySet()));
-                check(file, siblings, allRead && siblings.complete(), currentDialect, own);
+                check(file, siblings, allRead && siblings.complete(), currentDialect, rules, own);
             }
         }
         ours.stream()
@@ -146,7 +154,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             ValueTypeCheck.check(read.root(), dialect.version(), errors);
             if (errors.lines().isEmpty()) {
                 new DynamicConfigurationCheck()
-                        .check(read, new ProviderDirectory(List.of(), true), true, dialect, errors);
+                        .check(read, new ProviderDirectory(List.of(), true), true, dialect, Rules.CHECKED, errors);
             }
         });
         return errors.lines();
@@ -195,11 +203,12 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             ProviderDirectory siblings,
             boolean complete,
             TraefikDialect dialect,
+            Rules rules,
             ConfigFileErrors errors) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
         DynamicConfigNameIndex definitions = new DynamicConfigNameIndex(all, complete, named.get());
-        HttpSectionCheck.check(file, definitions, parents(all), dialect, errors);
+        HttpSectionCheck.check(file, definitions, parents(all), dialect, rules, errors);
         TcpUdpSectionCheck.check(file, definitions, errors);
         duplicates(file, new DynamicConfigNameIndex(siblings.files(), true), errors);
     }

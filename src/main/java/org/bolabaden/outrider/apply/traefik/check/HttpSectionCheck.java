@@ -27,8 +27,17 @@ final class HttpSectionCheck {
     private final ConfigFileErrors errors;
     private final UndefinedReferenceCheck references;
     private final TraefikDialect dialect;
+    private final Rules rules;
 
-    private HttpSectionCheck(DynamicConfigNameIndex definitions, TraefikDialect dialect, ConfigFileErrors errors) {
+    /** Whether the routers' rules are parsed, or are known to be valid. */
+    enum Rules {
+        CHECKED,
+        KNOWN
+    }
+
+    private HttpSectionCheck(
+            DynamicConfigNameIndex definitions, TraefikDialect dialect, Rules rules, ConfigFileErrors errors) {
+        this.rules = rules;
         this.dialect = dialect;
         this.definitions = definitions;
         this.errors = errors;
@@ -40,8 +49,9 @@ final class HttpSectionCheck {
             DynamicConfigNameIndex definitions,
             Set<String> parents,
             TraefikDialect dialect,
+            Rules rules,
             ConfigFileErrors errors) {
-        HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, errors);
+        HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, rules, errors);
         each(file, ConfigElementKind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
         each(file, ConfigElementKind.HTTP_SERVICE, check::service);
         each(file, ConfigElementKind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, errors)::check);
@@ -76,10 +86,11 @@ final class HttpSectionCheck {
     }
 
     private void rule(String what, Table router, Scalar rule) {
-        if (router.scalar("ruleSyntax")
-                .map(Scalar::text)
-                .orElse(dialect.oldRules() ? "v2" : "v3")
-                .equals("v2")) {
+        if (rules == Rules.KNOWN
+                || router.scalar("ruleSyntax")
+                        .map(Scalar::text)
+                        .orElse(dialect.oldRules() ? "v2" : "v3")
+                        .equals("v2")) {
             return;
         }
         Rule.fault(rule.text(), Protocol.HTTP)

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
@@ -140,6 +142,32 @@ class ChangedServicesExtractorTest {
                 .singleElement()
                 .asString()
                 .contains("router 'b'", "'c'");
+    }
+
+    @Test
+    void aWrongRuleIsFoundAlthoughAFileBesideItHasChangedToo() throws Exception {
+        DynamicConfigurationCheck check = new DynamicConfigurationCheck();
+        assertThat(errors(check, services("a", "b"))).isEmpty();
+
+        Files.writeString(Files.createDirectory(directory.resolve("dynamic")).resolve("mine.yaml"), services("other"));
+
+        assertThat(errors(check, services("a", "b").replace("Host(`b`)", "Hots(`b`)")))
+                .singleElement()
+                .asString()
+                .contains("router 'b'", "Hots");
+    }
+
+    @Test
+    void anUnchangedRuleIsCheckedAgainForAnotherSyntax() {
+        AtomicReference<TraefikDialect> dialect =
+                new AtomicReference<>(new TraefikDialect(TraefikDialect.USUAL.version(), true));
+        DynamicConfigurationCheck check = new DynamicConfigurationCheck(dialect::get, Set::of);
+        String old = services("a", "b").replace("Host(`b`)", "Headers(`b`, `c`)");
+        assertThat(errors(check, old)).isEmpty();
+
+        dialect.set(TraefikDialect.USUAL);
+
+        assertThat(errors(check, old)).singleElement().asString().contains("router 'b'");
     }
 
     @Test
