@@ -51,6 +51,7 @@ final class PeerPoller implements AutoCloseable {
     private final NodeSettings.Peers settings;
     private final PeerToken token;
     private final BooleanSupplier waiting;
+    private final PeerReportReader reports = new PeerReportReader();
     private volatile PeerAuthHandshake handshake = PeerAuthHandshake.NEW;
     // The ETag of the last response, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
@@ -243,7 +244,7 @@ final class PeerPoller implements AutoCloseable {
 
     private Outcome acceptReport(PeerClient.Response response) {
         try {
-            NodeReport sent = NodeReportJson.read(response.body().getBytes());
+            NodeReport sent = reports.read(response.body().getBytes());
             NodeReport received =
                     settings.tokenFile().isPresent() || isProvenByConnection(response) ? sent : sent.unproven();
             if (!received.node().couldBe(target.about())) {

@@ -130,11 +130,8 @@ public record NodeRoutesJson(
                         secure,
                         plainEdge.flatMap(NodeRoutesJson::url),
                         entryPoints.map(EntryPoints::toNames).orElse(TraefikEntryPointNames.UNKNOWN),
-                        Stream.concat(routes.stream(), guardedRoutes.stream())
-                                .flatMap(one -> RouteJson.read(one).stream())
-                                .limit(MAX)
-                                .sorted(Comparator.comparing(NodeRoute::key))
-                                .toList(),
+                        accepted(Stream.concat(routes.stream(), guardedRoutes.stream())
+                                .flatMap(one -> RouteJson.read(one).stream())),
                         closed.stream().filter(HostName::isValid).toList(),
                         home.stream()
                                 .map(Unshared::toRouter)
@@ -146,6 +143,11 @@ public record NodeRoutesJson(
                                 .map(Duration::ofSeconds),
                         facts.flatMap(TraefikCapabilitiesJson::read),
                         passed.map(PassthroughReportJson::read).orElse(PassthroughReport.NONE)));
+    }
+
+    /** Returns as many of a node's routes as Outrider accepts, in the order of their keys. */
+    public static List<NodeRoute> accepted(Stream<NodeRoute> routes) {
+        return routes.limit(MAX).sorted(Comparator.comparing(NodeRoute::key)).toList();
     }
 
     private static Optional<URI> url(String text) {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.fleet.routing.reports;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.JsonRecordCodec;
 import org.bolabaden.outrider.support.json.SkipIfInvalidRecord;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
@@ -198,6 +200,29 @@ public record RouteHolderElectionReportJson(
                         .toList(),
                 Optional.of(report.notes().stream().map(NoteJson::of).toList()).filter(all -> !all.isEmpty()),
                 Optional.of(true).filter(_ -> report.unsure()));
+    }
+
+    /** Reads one entry of {@code places}; empty if it is invalid. */
+    public static Optional<HolderRecord> readPlace(JsonNode entry) {
+        return JsonRecordCodec.readIfValid(entry, HeldPlace.class)
+                .flatMap(place -> place.read().findFirst());
+    }
+
+    /** Reads one entry of {@code ranks}; empty if it is invalid. */
+    public static Optional<ClaimRank> readRank(JsonNode entry) {
+        return JsonRecordCodec.readIfValid(entry, RankJson.class)
+                .flatMap(rank -> rank.read().findFirst());
+    }
+
+    /** Returns the report with entries that were read one by one, as many as Outrider accepts. */
+    public static HolderReport with(HolderReport report, Stream<HolderRecord> places, Stream<ClaimRank> ranks) {
+        return new HolderReport(
+                places.limit(MAX).toList(),
+                ranks.limit(MAX).toList(),
+                report.addresses(),
+                report.states(),
+                report.notes(),
+                report.unsure());
     }
 
     public HolderReport toReport() {
