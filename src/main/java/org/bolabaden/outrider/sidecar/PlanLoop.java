@@ -96,19 +96,19 @@ final class PlanLoop {
         Planner.Made made = decider.make(request.time(), request.at());
         planner.replanAt(made.again());
         PlanToApply update = made.update();
-        LatestPlan planned = latestPlan;
-        if (update.byTime() && planned.get().filter(update::sameAs).isPresent()) {
+        
+        if (update.byTime() && latestPlan.get().filter(update::sameAs).isPresent()) {
             // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
             return;
         }
         features.tell(listener -> listener.onPlan(update));
-        healthEvents.planned(planned.plan(), update.plan());
+        healthEvents.planned(latestPlan.plan(), update.plan());
         if (localHaproxy.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.
             healthEvents.weighed(update.plan(), () -> BackendsReceivingTraffic.SILENT);
         }
         plans.publish(update);
-        planned.set(update);
+        latestPlan.set(update);
         if (update.plan().services().values().stream().anyMatch(ServicePlan::hasLoweredWeight)) {
             hasLowered = true;
         }

@@ -84,10 +84,6 @@ public final class OverviewStage implements Stage {
         worker.start();
     }
 
-    /** Returns the overview that was published last, or empty before the first. Never blocks. */
-    public Optional<Overview> latest() {
-        return published.get();
-    }
 
     /** Returns the state that was judged last, with its overview. Never blocks. */
     Optional<NodeStateWithOverview> lastJudged() {
