@@ -714,9 +714,8 @@
              young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungGenerationSizer's.
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
              there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time.
-             Full collections get at most 15 % of the time for collections, and not half: HeapTrimmer gives old garbage back.
              The old generation is compacted in place, since a copy would double the memory of a large registry. -->
-        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=350m,-R:MaximumYoungGenerationSizePercent=3,-R:PercentTimeInIncrementalCollection=85,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.apache.hc,--initialize-at-run-time=org.xbill.DNS,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:+CompactingOldGen,-H:-UnlockExperimentalVMOptions,--enable-monitoring=threaddump,-R:MaxHeapSize=350m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.apache.hc,--initialize-at-run-time=org.xbill.DNS,--initialize-at-run-time=org.bolabaden.outrider.report.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>

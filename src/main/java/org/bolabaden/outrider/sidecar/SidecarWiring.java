@@ -123,7 +123,8 @@ final class SidecarWiring {
         List<Stage> all = new ArrayList<>(features.stages(true).toList());
         all.addAll(List.of(
                 failures, young, PeriodicTask.shrinkYoung(vertx, young), heap, PeriodicTask.trimHeap(vertx, heap)));
-        haproxy.applier().ifPresent(all::add);
+        all.add(new FullCollectionLimit());
+haproxy.applier().ifPresent(all::add);
         all.addAll(List.of(checks.health, healthEvents, primaries, haproxy.feedback()));
         all.addAll(checks.filters());
         haproxy.following().ifPresent(all::add);
