@@ -18,7 +18,11 @@ final class FullCollectionLimit implements Stage {
     @Override
     public void configure(Configuration running) {
         if (NativeImageDetector.IS_NATIVE) {
-            RuntimeOptions.set("PercentTimeInIncrementalCollection", running.registry().services().size() < MANY_SERVICES ? YOUNG_PERCENT_OF_FEW : YOUNG_PERCENT_OF_MANY);
+            RuntimeOptions.set(
+                    "PercentTimeInIncrementalCollection",
+                    running.registry().services().size() < MANY_SERVICES
+                            ? YOUNG_PERCENT_OF_FEW
+                            : YOUNG_PERCENT_OF_MANY);
         }
     }
 }

@@ -37,10 +37,6 @@ final class PlanLoop {
 
     private final PlanChannel plans;
     private final HealthEventReporter healthEvents;
-    private final Routing routing;
-    private final PrimaryTrackingStage primaryTracker;
-    private final DrainManager drainManager;
-    private final OutlierDetectionStage outlierStage;
     private final PlannerThread planner;
     private final LatestPlan latestPlan;
     private final LocalHaproxy localHaproxy;
@@ -64,10 +60,6 @@ final class PlanLoop {
             HealthCheckStages checks,
             Features features) {
         this.plans = plans;
-        this.routing = routing;
-        this.primaryTracker = primaryTracker;
-        this.drainManager = drainManager;
-        this.outlierStage = outlierStage;
         this.planner = planner;
         this.latestPlan = latestPlan;
         this.localHaproxy = localHaproxy;
@@ -96,7 +88,7 @@ final class PlanLoop {
         Planner.Made made = decider.make(request.time(), request.at());
         planner.replanAt(made.again());
         PlanToApply update = made.update();
-        
+
         if (update.byTime() && latestPlan.get().filter(update::sameAs).isPresent()) {
             // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
             return;

@@ -124,7 +124,7 @@ final class SidecarWiring {
         all.addAll(List.of(
                 failures, young, PeriodicTask.shrinkYoung(vertx, young), heap, PeriodicTask.trimHeap(vertx, heap)));
         all.add(new FullCollectionLimit());
-haproxy.applier().ifPresent(all::add);
+        haproxy.applier().ifPresent(all::add);
         all.addAll(List.of(checks.health, healthEvents, primaries, haproxy.feedback()));
         all.addAll(checks.filters());
         haproxy.following().ifPresent(all::add);

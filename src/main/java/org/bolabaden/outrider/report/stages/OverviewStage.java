@@ -84,7 +84,6 @@ public final class OverviewStage implements Stage {
         worker.start();
     }
 
-
     /** Returns the state that was judged last, with its overview. Never blocks. */
     Optional<NodeStateWithOverview> lastJudged() {
         return Optional.ofNullable(last);
