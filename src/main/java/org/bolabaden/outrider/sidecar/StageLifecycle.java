@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.check.MissingExecutableCheck;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
@@ -72,9 +71,7 @@ public final class StageLifecycle {
         followed = Optional.of(running);
         all.forEach(stage -> configure(stage, running));
         planner.replan();
-        MissingExecutableCheck.of(
-                        running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
-                .forEach(line -> eventLog.emit(Event.warn("program_missing").reason(line)));
+
         eventLog.emit(Event.info("started")
                 .reason("version " + running.registry().version() + " ("
                         + running.registry().services().size() + " services), configuration loaded"));

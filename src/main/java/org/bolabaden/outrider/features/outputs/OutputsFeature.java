@@ -23,6 +23,7 @@ import org.bolabaden.outrider.sidecar.StageContext;
 /** Renders the proxies' files from each plan, checks them, and has the proxies load them. */
 @Singleton
 public record OutputsFeature(
+        MissingPrograms programs,
         RunningConfiguration configuration,
         LocalHaproxy localHaproxy,
         OutputUpdateLoop outputLoop,
@@ -54,7 +55,7 @@ public record OutputsFeature(
 
     @Override
     public List<Stage> stages() {
-        return List.of(outputLoop);
+        return List.of(outputLoop, programs);
     }
 
     @Override
