@@ -31,7 +31,7 @@ final class ConfigurationWiring {
     /**
      * The registry as the start has loaded it.
      *
-     * @param formerPools is read before the registry is saved over what an earlier release has left
+     * @param formerPools the tcp services that 0.7.0 ran as pools, read before the load replaces its saved registry
      */
     record Loaded(RegistryReloader registry, Set<ServiceName> formerPools) {}
 

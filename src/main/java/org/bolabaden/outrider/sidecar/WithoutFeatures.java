@@ -17,7 +17,7 @@ import org.bolabaden.outrider.report.api.RequestHold;
 import org.bolabaden.outrider.report.api.json.ServiceDetails;
 import org.bolabaden.outrider.report.traffic.EdgeRequests;
 
-/** What the core uses in each place that no feature has taken. With these it is complete. */
+/** What the core uses in each place that no feature has taken. */
 final class WithoutFeatures {
     private WithoutFeatures() {}
 

@@ -27,7 +27,8 @@ import org.bolabaden.outrider.support.json.JsonRecord;
  * the removal of the application that has run with it, which may go on elsewhere. Of the volumes that were there before
  * Outrider, neither is known.
  *
- * <p>Time prepares no volume, since an empty one also waits for a slow dependency, or for a copy that nobody makes.
+ * <p>An empty volume does not count as prepared just because it is old. Its container may have waited for a slow
+ * dependency, or for data that nobody has copied in.
  *
  * <p>A volume is new if the last list lacked it. Docker 20.10 sends {@code create} for existing volumes too, and its
  * {@code CreatedAt} moves whenever a file is added.
