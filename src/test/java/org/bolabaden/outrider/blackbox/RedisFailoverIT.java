@@ -71,7 +71,7 @@ class RedisFailoverIT {
     void newConnectionsWaitForTheSuccessorOfAKilledPrimaryUnlessTheyGiveUp() throws IOException {
         try (RedisSite site = new RedisSite(directory, HaproxyVersion.V3_2);
                 RedisWriters writers = new RedisWriters(CONNECTIONS, site.port)) {
-            site.redis(1).kill();
+            writers.kill(site.redis(1));
             RedisWriters.sendAndGiveUp(site.port, "abandoned");
             RedisProcess next = site.fleet.awaitOtherThan(site.redis(1));
             site.awaitWriteTo(next);

@@ -27,6 +27,7 @@ final class RedisWriters implements AutoCloseable {
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final List<String> errors = new CopyOnWriteArrayList<>();
     private final List<Thread> threads;
+    private final Object dying = new Object();
     private volatile boolean closed;
 
     /** Starts that many, and waits until they write. */
@@ -48,9 +49,21 @@ final class RedisWriters implements AutoCloseable {
                     Thread.sleep(20);
                 }
             } catch (IOException | InterruptedException failed) {
-                errors.add(failed.toString());
+                synchronized (dying) {
+                    errors.add(failed.toString());
+                }
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
             }
+        }
+    }
+
+    /**
+     * Kills the server, and lets no client reconnect until it is gone. Linux closes the connections of a dying process
+     * before its listener, which until then accepts connections that no proxy can save.
+     */
+    void kill(RedisProcess server) {
+        synchronized (dying) {
+            server.kill();
         }
     }
 
