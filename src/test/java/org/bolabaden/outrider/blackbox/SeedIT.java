@@ -183,6 +183,33 @@ class SeedIT {
     }
 
     @Test
+    void withoutASocketNoSessionStaysWithAPrimaryThatAnEditHasReplaced() throws IOException {
+        SeedNode node = node(3);
+        String registry = """
+                tcp:
+                  redis-main:
+                    port: 6379
+                    primary: %s.bolabaden.org
+                    backends: [node1.bolabaden.org:6379, node2.bolabaden.org:6379]
+                """;
+        node(1).startRedis();
+        node(2).startRedis();
+        node.sidecar().services(registry.formatted("node1")).launch();
+        eventually(() -> assertThat(node.hasRenderedFiles()).isTrue());
+        node.startHaproxy();
+        eventually(() -> assertThat(node.redis()).isEqualTo("node1"));
+        node.start("session", "sh", "-c", "while :; do redis-cli blpop jobs 0; sleep 0.2; done");
+        eventually(
+                () -> assertThat(node(1).output("redis-cli", "info", "clients")).contains("blocked_clients:1"));
+
+        node.sidecar().services(registry.formatted("node2"));
+
+        eventually(
+                () -> assertThat(node(2).output("redis-cli", "info", "clients")).contains("blocked_clients:1"));
+        assertThat(node(1).output("redis-cli", "info", "clients")).contains("blocked_clients:0");
+    }
+
+    @Test
     void onDebiansHostsFileHisNodeFindsItsOwnPrimaryAndSaysWhatItsFilesLack() throws IOException {
         all.forEach(SeedNode::useDebiansHostsFile);
         SeedNode node = node(1);

@@ -90,6 +90,14 @@ public record TemplateModel(
         return !hop.bind().isEmpty() || !ports.isEmpty();
     }
 
+    /** Returns true if a tcp service can get another primary, and no Sentinel would demote the former one. */
+    public boolean hasStandbys() {
+        return tcp.stream()
+                .anyMatch(service -> service.primary()
+                        && !service.sentinel()
+                        && service.servers().size() > 1);
+    }
+
     /** The site settings of all services together. */
     public CombinedSiteRoutingRules sites() {
         return new CombinedSiteRoutingRules(http, tcp);

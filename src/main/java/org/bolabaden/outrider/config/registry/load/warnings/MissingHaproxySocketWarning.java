@@ -31,7 +31,7 @@ public final class MissingHaproxySocketWarning {
                         : "and no template has a reload command, so HAProxy learns of no change until you reload it")
                 + ". Outrider also lacks HAProxy's request rates, response times and open sessions, and cannot"
                 + " see whether HAProxy has loaded the rendered file"
-                + (anyPrimary ? " or cut the sessions to an earlier primary" : "")
+                + (anyPrimary ? " or cut only the sessions to an earlier primary" : "")
                 + ". Write 'haproxy: {socket: " + SOCKET + "}' in watcher.yaml"
                 + (templates.getFirst().isBuiltinOrCopy()
                         ? ""
