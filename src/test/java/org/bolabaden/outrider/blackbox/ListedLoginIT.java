@@ -50,8 +50,15 @@ class ListedLoginIT {
             assertThat(get(owner, "logs.example.org")).endsWith("401");
         });
 
-        owner.sidecar().launch();
         other.sidecar().launch();
+        eventually(() -> assertThat(get(other, "unknown.example.org")).endsWith("418"));
+        eventually(() -> assertThat(other.outrider("status").out())
+                .contains("is not served until the Outrider of node2 has answered"));
+        assertThat(get(other, "logs.example.org"))
+                .as("before its node has answered")
+                .endsWith("418");
+
+        owner.sidecar().launch();
 
         for (SeedNode node : List.of(owner, other)) {
             eventually(() -> assertThat(get(node, "shop.example.org")).isEqualTo("shop on node2 200"));

@@ -31,7 +31,6 @@ import org.bolabaden.outrider.config.registry.load.warnings.ListedSiteDefaults;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.peers.ProtectedSites;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
@@ -64,7 +63,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     private static final String WRITES_ANY_PRIORITY = "priority != 0";
 
     private final Supplier<Configuration> configuration;
-    private final Supplier<Map<NodeName, ProtectedSites>> peers;
+    private final Supplier<SitesProtectedByPeers> peers;
     private final Runnable changed;
     private final EventSink events;
     private final ApiHealth health;
@@ -103,7 +102,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
 
     private LiveRouterPlanner(
             Supplier<Configuration> configuration,
-            Supplier<Map<NodeName, ProtectedSites>> peers,
+            Supplier<SitesProtectedByPeers> peers,
             ApiHealth health,
             Runnable changed,
             EventSink events,
@@ -132,7 +131,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
     public static LiveRouterPlanner following(
             ApiHealth health,
             Supplier<Configuration> configuration,
-            Supplier<Map<NodeName, ProtectedSites>> peers,
+            Supplier<SitesProtectedByPeers> peers,
             Runnable changed,
             EventSink events) {
         return new LiveRouterPlanner(configuration, peers, health, changed, events, true);
@@ -146,8 +145,10 @@ public final class LiveRouterPlanner implements RouterPlanner {
         ApiHealth health = new ApiHealth(event -> {});
         TraefikSnapshot snapshot = TraefikSnapshot.readOnce(settings, health);
         Configuration configured = new Configuration(settings, registry, Instant.EPOCH);
-        Map<NodeName, ProtectedSites> peers = PeerReportsFile.in(settings.stateDir())
-                .protectedSites(PeerList.of(settings, registry).keySet());
+        SitesProtectedByPeers peers = new SitesProtectedByPeers(
+                PeerReportsFile.in(settings.stateDir())
+                        .protectedSites(PeerList.of(settings, registry).keySet()),
+                Set.of());
         LiveRouterPlanner routerPlanner =
                 new LiveRouterPlanner(() -> configured, () -> peers, health, () -> {}, event -> {}, false);
         routerPlanner.take(snapshot, false);
@@ -263,7 +264,7 @@ public final class LiveRouterPlanner implements RouterPlanner {
         if (TraefikPoller.writesForTraefik(configured)) {
             awaitFirstSnapshot(services);
         }
-        Context context = new Context(sight(configured), new SitesProtectedByPeers(peers.get()));
+        Context context = new Context(sight(configured), peers.get());
         if (!TraefikPoller.writesForTraefik(configured) && context.peers().equals(SitesProtectedByPeers.NONE)) {
             planned = null;
             return RouterCoexistenceRules.ALONE;

@@ -5,10 +5,12 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFileWriter;
 import org.bolabaden.outrider.apply.render.OutputUpdateLoop;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.SitesProtectedByPeers;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.fleet.peers.NodeReportSection;
@@ -53,7 +55,9 @@ public record TraefikFeature(
         return LiveRouterPlanner.following(
                 discovery.poller().health(),
                 discovery::running,
-                () -> known.get().protectedSites(),
+                () -> new SitesProtectedByPeers(
+                        known.get().protectedSites(),
+                        discovery.running().settings().isOfAFleet() ? peers.neverHeard(known.get()) : Set.of()),
                 () -> outputs.get().renderSoon(),
                 context.events());
     }

@@ -26,11 +26,9 @@ record ExposureCollector(FleetRoutingInput input, ConfiguredNodes nodes, Map<Nod
         Map<NodeName, NodeExposure> all = new TreeMap<>(before);
         input.peers().exposures().forEach((peer, reported) -> all.compute(peer, (_, _) -> reported.orElse(null)));
         NodeSettings settings = input.configured().settings();
-        // A lone Outrider may list machines that run none as its nodes.
-        boolean isFleet =
-                settings.peers().tokenFile().isPresent() || settings.discovery().isPresent();
+
         addresses.peers().forEach((peer, its) -> {
-            if (isFleet && !input.peers().exposures().containsKey(peer)) {
+            if (settings.isOfAFleet() && !input.peers().exposures().containsKey(peer)) {
                 all.putIfAbsent(
                         peer, new NodeExposure(its.stream().anyMatch(NodeExposure::isPublicIpv4), false, List.of()));
             }

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
+import org.bolabaden.outrider.apply.traefik.SitesProtectedByPeers;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -61,7 +62,11 @@ class TraefikPollerTest {
             Configuration configuration = new Configuration(settings, Registry.EMPTY, Instant.EPOCH);
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
             LiveRouterPlanner planner = LiveRouterPlanner.following(
-                    new ApiHealth(event -> {}), () -> configuration, Map::of, () -> {}, event -> {});
+                    new ApiHealth(event -> {}),
+                    () -> configuration,
+                    () -> SitesProtectedByPeers.NONE,
+                    () -> {},
+                    event -> {});
             try (TraefikPoller poller = new TraefikPoller(
                     () -> configuration,
                     RouterWriter.NONE,

@@ -71,6 +71,11 @@ public record NodeSettings(
         return registryMay.orElse(RegistryRights.EVERYTHING);
     }
 
+    /** Returns true if the other nodes are expected to run Outrider. A lone one may list machines that run none. */
+    public boolean isOfAFleet() {
+        return peers.tokenFile().isPresent() || discovery.isPresent();
+    }
+
     /** Returns the UNIX socket over which commands reach the sidecar, or empty if they use only {@code api.listen}. */
     public Optional<Path> commandSocket() {
         return api.socket().path(stateDir);
