@@ -26,7 +26,7 @@ clients_without_login() { # NODE, ITS ADDRESS, ALL NODES AS NAME=ADDRESS
         case ${clients:+$port} in
             9180)
                 echo "The page, API and metrics of $1 would need a token, and these clients read them: $clients."
-                echo "Give them the token in $etc/secrets/status_token. A Prometheus job needs 'authorization: {credentials: TOKEN}'."
+                echo "Give them the token in $etc/secrets/status_token. A Prometheus job needs a copy of it, and 'authorization: {credentials_file: status_token}'."
                 ;;
             3100)
                 echo "Loki on $1 would answer queries only on that host, and take lines only with a token. These clients use it: $clients."

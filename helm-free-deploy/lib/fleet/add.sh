@@ -171,7 +171,7 @@ add_node() { # TARGET
     await_new_node "$1"
     check_way_to_loki "$1"
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
-    if [ "${NEW[DNS]:-}" = none ] && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "clients reach it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
+    if [ "${NEW[DNS]:-}" = none ] && ! joins_as_private && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "clients reach it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
     pass_on_traefik_reports "${others[@]}"
     pass_on_traefik_report "${NEW[NODE]}" "$WORK/start"
 }

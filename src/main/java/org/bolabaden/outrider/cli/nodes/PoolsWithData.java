@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 
 /** Finds a node's containers that have data and no label, and share their clients with a copy that has other data. Pure. */
 final class PoolsWithData {
-    private static final String FIX = "Add the label 'outrider.copies: pool' to keep the pool, or"
-            + " 'outrider.copies: single' to refuse the newer copy, and recreate the container.";
+    private static final String FIX = "Label each copy 'outrider.copies: pool' to keep the pool, and recreate it."
+            + " Or merge their data, since each may have taken writes, and take all but one copy down.";
 
     private PoolsWithData() {}
 
