@@ -1,11 +1,14 @@
 """What a node costs as the fleet grows: at the start, at rest, and for each new container, beside the Traefik on the same node."""
 
+import contextlib
 import itertools
 import os
 import statistics
 import threading
 import time
-from collections.abc import Callable
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from . import figures, network, outrider, scalefleet
@@ -28,7 +31,8 @@ HOW = (
     "One in sixty has a pattern of hosts, and two thirds have a volume. "
     "All figures are of the first node, while the containers start on the second. The CPU for a new container "
     f"includes the {AFTER_A_CHANGE} s after it. The drains are made while a container starts each second. "
-    "Each cell has the median of the runs, with their range."
+    "The fleets of a size rest at the same time, and take turns for all else. The start and the drains are measured once. "
+    "Each other cell has the median of the rounds, with their range."
 )
 
 
@@ -48,20 +52,32 @@ class _Cpu:
         return {f"CPU {subject}, ms": 1000 * ours / divisor, f"CPU {subject}, times Traefik's": ours / traefiks}
 
 
-def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], runs: int, say: Callable[[str], None]) -> str:
+def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], rounds: int, say: Callable[[str], None]) -> str:
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
-    columns: dict[str, list[dict[str, float]]] = {}
-    for run, size, build in itertools.product(range(runs), sizes, builds):
-        directory = os.path.join(scratch, f"scale-{build.name}{size}-{run}")
+    columns: dict[str, dict[str, list[float]]] = defaultdict(lambda: defaultdict(list))
+    for size in sizes:
+        with contextlib.ExitStack() as stack:
+            labels = [build.label(f"{size:,} containers") for build in builds]
+            for column, sample in _samples(dict(zip(labels, install(stack, scratch, builds, size), strict=True)), size, rounds):
+                say(f"scale, {column}: " + "; ".join(f"{name} {_number(value)}" for name, value in sample.items()))
+                for name, value in sample.items():
+                    columns[column][name].append(value)
+    names = next(iter(columns.values()))
+    return figures.table(["", *columns], [[name, *(_cell(column[name]) for column in columns.values())] for name in names])
+
+
+def install(stack: contextlib.ExitStack, scratch: str, builds: list[outrider.Build], size: int) -> list[list[ScaleNode]]:
+    """Installs a fleet for each build, which lasts as long as the stack."""
+
+    def fleet_of(build: outrider.Build, own: contextlib.ExitStack) -> list[ScaleNode]:
+        directory = os.path.join(scratch, f"{build.name}{size}")
         os.makedirs(directory)
-        with network.Lan(*NODES, CLIENT) as lan, scalefleet.fleet(lan, directory, build, size) as nodes:
-            measured = _run(nodes, size)
-        column = build.label(f"{size:,} containers")
-        say(f"scale, {column}: " + "; ".join(f"{name} {_number(value)}" for name, value in measured.items()))
-        columns.setdefault(column, []).append(measured)
-    names = next(iter(columns.values()))[0]
-    return figures.table(["", *columns], [[name, *(_cell([one[name] for one in column]) for column in columns.values())] for name in names])
+        return own.enter_context(scalefleet.fleet(own.enter_context(network.Lan(*NODES, CLIENT)), directory, build, size))
+
+    with ThreadPoolExecutor() as pool:
+        begun = [pool.submit(fleet_of, build, stack.enter_context(contextlib.ExitStack())) for build in builds]
+    return [one.result() for one in begun]
 
 
 def _number(value: float) -> str:
@@ -73,23 +89,32 @@ def _cell(values: list[float]) -> str:
     return _number(statistics.median(values)) + ("" if low == high else f" ({low} to {high})")
 
 
-def _run(nodes: list[ScaleNode], containers: int) -> dict[str, float]:
-    first, second = nodes[:2]
-    measured = {"from the start until all sites are served, s": start(nodes, containers)}
+def _samples(fleets: dict[str, list[ScaleNode]], containers: int, rounds: int) -> Iterator[tuple[str, dict[str, float]]]:
+    """The fleets rest at the same time, and take turns for all else."""
+    for name, nodes in fleets.items():
+        yield name, {"from the start until all sites are served, s": start(nodes, containers)}
     time.sleep(WARM_UP + containers / CONTAINERS_SETTLED_PER_SECOND)
+    for _ in range(rounds):
+        before = {name: _Cpu.of(nodes[0]) for name, nodes in fleets.items()}
+        time.sleep(REST)
+        yield from [(name, _Cpu.of(nodes[0]).figures_since(before[name], "for a second at rest", REST)) for name, nodes in fleets.items()]
+    for number, (name, nodes) in itertools.product(range(rounds), fleets.items()):
+        yield name, _changes(nodes, f"new{number}-")
+    for name, nodes in fleets.items():
+        yield name, {f"until HAProxy has a drain, slowest of {DRAINS}, s": max(_drain_among_changes(*nodes[:2]))}
+        yield name, {"`front_door_failed` on all nodes": sum(node.warnings("front_door_failed") for node in nodes)}
+
+
+def _changes(nodes: list[ScaleNode], prefix: str) -> dict[str, float]:
+    first, second = nodes[:2]
     before = _Cpu.of(first)
-    time.sleep(REST)
-    rested = _Cpu.of(first)
     waits = []
     for number in range(CHANGES):
-        waits.append(add_container(f"new{number}", second, first, 2 * POLL))
+        waits.append(add_container(f"{prefix}{number}", second, first, 2 * POLL))
         time.sleep(AFTER_A_CHANGE)
-    measured |= rested.figures_since(before, "for a second at rest", REST) | _Cpu.of(first).figures_since(rested, "for a new container", CHANGES)
-    return measured | {
+    return _Cpu.of(first).figures_since(before, "for a new container", CHANGES) | {
         "until another node serves it, median s": statistics.median(waits),
         "memory without the executable's pages, MiB": rss_mib(first.outrider.pid, "RssAnon"),
-        f"until HAProxy has a drain, slowest of {DRAINS}, s": max(_drain_among_changes(first, second)),
-        "`front_door_failed` on all nodes": sum(node.warnings("front_door_failed") for node in nodes),
     }
 
 

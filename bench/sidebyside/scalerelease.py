@@ -1,7 +1,6 @@
 """This build beside an earlier release, each on its own installer's files, in fleets where most containers have a volume."""
 
 import contextlib
-import os
 import random
 import statistics
 import time
@@ -14,7 +13,7 @@ from functools import partial
 from . import figures, network, outrider, scale, scalefleet
 from .hopfleet import PATIENCE
 from .processes import await_that, cpu_seconds
-from .scalefleet import CLIENT, ScaleNode
+from .scalefleet import ScaleNode
 from .usualfleet import NODES
 
 POLL = 0.01
@@ -71,7 +70,8 @@ def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], second
     samples: Samples = defaultdict(lambda: defaultdict(list))
     for size in sizes:
         with contextlib.ExitStack() as stack:
-            _sample(_install(stack, scratch, builds, size), seconds, samples, say)
+            fleets = scale.install(stack, scratch, builds, size)
+            _sample([_Fleet(size, build, nodes) for build, nodes in zip(builds, fleets, strict=True)], seconds, samples, say)
     rows = [[name, f"{size:,}", *_compare(of["earlier"], of["this"])] for size in sizes for (name, at), of in samples.items() if at == size]
     return figures.table(["", "containers", "earlier", "this", "ratio", "samples"], rows)
 
@@ -92,18 +92,6 @@ def _sample(fleets: list[_Fleet], seconds: Seconds, samples: Samples, say: Calla
     for fleet in fleets:
         fleet.nodes[0].power_off()
     _take_turns(fleets, _boot, seconds.boots, samples)
-
-
-def _install(stack: contextlib.ExitStack, scratch: str, builds: list[outrider.Build], size: int) -> list[_Fleet]:
-    def install(build: outrider.Build, own: contextlib.ExitStack) -> _Fleet:
-        directory = os.path.join(scratch, f"{build.name}{size}")
-        os.makedirs(directory)
-        lan = own.enter_context(network.Lan(*NODES, CLIENT))
-        return _Fleet(size, build, own.enter_context(scalefleet.fleet(lan, directory, build, size)))
-
-    with ThreadPoolExecutor() as pool:
-        begun = [pool.submit(install, build, stack.enter_context(contextlib.ExitStack())) for build in builds]
-    return [one.result() for one in begun]
 
 
 def _keep(samples: Samples, fleet: _Fleet, sample: Sample) -> None:
