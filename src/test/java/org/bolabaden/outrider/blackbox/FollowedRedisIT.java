@@ -73,6 +73,23 @@ class FollowedRedisIT {
     }
 
     @Test
+    void statusDoesNotSayThatRequestsGoToADeadPrimary() throws IOException {
+        try (RedisFleet fleet = fleet();
+                Edge edge = haproxy(fleet).start();
+                Sidecar sidecar = new Sidecar(directory).watcher("")) {
+            sidecar.services(services(fleet, passwordKey(sidecar)))
+                    .start("--haproxy", edge.socket().toString());
+            awaitStatus(sidecar, "All is well");
+            var primary = fleet.primary();
+
+            fleet.sentinels().getFirst().kill();
+            primary.kill();
+
+            assertThat(awaitStatus(sidecar, "no backend takes new sessions")).doesNotContain("Requests go to");
+        }
+    }
+
+    @Test
     void lintTakesAnEntryWithoutBackendsUnlessFilesAreRendered() throws IOException {
         Files.writeString(directory.resolve("services.yaml"), """
                 tcp:

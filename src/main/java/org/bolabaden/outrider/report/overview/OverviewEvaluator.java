@@ -192,10 +192,19 @@ final class OverviewEvaluator {
                 cause.kind() == CauseKind.SERVICE ? evidence.observations().get(cause.subject()) : null;
         if (observation == null
                 || observation.passes().isEmpty()
+                || isPortWithoutServer(cause.subject())
                 || input.names().stream().anyMatch(fault -> fault.services().contains(cause.subject()))) {
             return cause;
         }
         String path = observation.result().fails() ? observation.account() : observation.passes();
         return cause.worded(cause.effect(), cause.why().isEmpty() ? path : cause.why() + ". " + path);
+    }
+
+    /** The observation lags some seconds behind the plan, and would still name a primary that has died. */
+    private boolean isPortWithoutServer(String name) {
+        return input.services().stream()
+                .anyMatch(service -> service.name().equals(name)
+                        && !service.site()
+                        && service.backends().stream().noneMatch(OverviewInput.OfBackend::serving));
     }
 }
