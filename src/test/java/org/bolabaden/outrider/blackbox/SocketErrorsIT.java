@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class SocketErrorsIT {
     private static final int IMAGE_USER = 65532;
+    private static final int NOBODY = 65534;
 
     @TempDir
     Path directory;
@@ -95,6 +96,19 @@ class SocketErrorsIT {
         assertThat(status.out()).contains(next).doesNotContain("get nothing", "is down", "not answered yet", "is well");
         assertThat(lint()).as("the socket is open to root, who asks").contains(closed, next);
         writeTheLineOf(next);
+    }
+
+    @Test
+    void theRemedyDoesNotOpenTheSocketToAllProgramsOfNogroup() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root runs Outrider as another user");
+        aShop(HaproxyVersion.V2_6);
+        restartWith("stats socket " + socket + " level admin");
+        Files.setAttribute(directory, "unix:uid", NOBODY);
+        sidecar.through(Artefact.asUser(NOBODY)).start();
+
+        assertThat(awaitCause("not accessible to Outrider's user", "owner 0, group 0"))
+                .contains("a user of its own", "mode 660 group outrider level admin")
+                .doesNotContain("gid " + NOBODY);
     }
 
     private String lint() {

@@ -14,6 +14,7 @@ public record SocketFileDiagnostics(SocketKind kind, Path path) {
     private static final Path SELF = Path.of("/proc/self");
     private static final int IMAGE_USER = 65_532;
     private static final int ROOT = 0;
+    private static final int NOGROUP = 65_534;
     private static final int TYPE_BITS = 0170000;
     private static final int SOCKET_TYPE = 0140000;
     private static final int PERMISSION_BITS = 0777;
@@ -72,8 +73,14 @@ public record SocketFileDiagnostics(SocketKind kind, Path path) {
     private SocketMisconfiguration closed() throws IOException {
         int group = number(path, "gid");
         int own = number(SELF, "gid");
-        String remedy = kind.instruction(path.toString(), "mode 660 gid " + (group == ROOT ? own : group), true);
-        if (group != ROOT && group != own) {
+        int shared = group == ROOT ? own : group;
+        String remedy = kind.instruction(path.toString(), "mode 660 gid " + shared, true);
+        if (shared == NOGROUP) {
+            // Unrelated programs run in that group, and each of them could then command HAProxy.
+            remedy =
+                    "Run Outrider as a user of its own, such as one made by 'sudo useradd --system --user-group outrider'. "
+                            + kind.instruction(path.toString(), "mode 660 group outrider", true);
+        } else if (group != ROOT && group != own) {
             String join = "Add Outrider's user to the group " + group
                     + (isInImage()
                             ? " (in Compose: 'group_add: [\"" + group + "\"]')"
