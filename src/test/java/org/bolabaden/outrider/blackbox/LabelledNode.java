@@ -23,6 +23,7 @@ final class LabelledNode implements AutoCloseable {
     private final String name;
     private final Path directory;
     private final Pki pki;
+    private final boolean metrics;
     private final Pki.Issued certificate;
     private final TraefikProcess traefik;
     private final Sidecar sidecar;
@@ -32,12 +33,19 @@ final class LabelledNode implements AutoCloseable {
     private final Map<String, Nginx> applications = new TreeMap<>();
 
     LabelledNode(String name, Path parent, Pki pki) throws IOException {
+        this(name, parent, pki, false);
+    }
+
+    /** @param metrics whether Traefik has metrics, which the sidecar reads */
+    LabelledNode(String name, Path parent, Pki pki, boolean metrics) throws IOException {
+        this.metrics = metrics;
         this.name = name;
         this.pki = pki;
         this.directory = Files.createDirectory(parent.resolve(name));
         this.certificate = pki.issue(name, "DNS:*.example.org");
         this.traefik = TraefikProcess.traefik()
                 .entryPoint("websecure")
+                .settings(metrics ? "metrics: {prometheus: {}}\n" : "")
                 .file(LABELS, labels())
                 .start();
         this.sidecar = new Sidecar(directory);
@@ -72,15 +80,16 @@ final class LabelledNode implements AutoCloseable {
             templates: [{input: "builtin:traefik-http", output: %s}]
             discovery: {traefik: "%s", edge: "https://127.0.0.1:%d", ca_file: %s}
             """.formatted(
-                        name,
-                        others.stream()
-                                .map(node -> "{node: %s, url: \"http://127.0.0.1:%d\"}"
-                                        .formatted(node.name, node.sidecar.port()))
-                                .collect(Collectors.joining(", ")),
-                        traefik.provided().resolve("outrider.yaml"),
-                        api,
-                        traefik.port("websecure"),
-                        pki.ca()));
+                                name,
+                                others.stream()
+                                        .map(node -> "{node: %s, url: \"http://127.0.0.1:%d\"}"
+                                                .formatted(node.name, node.sidecar.port()))
+                                        .collect(Collectors.joining(", ")),
+                                traefik.provided().resolve("outrider.yaml"),
+                                api,
+                                traefik.port("websecure"),
+                                pki.ca())
+                + (metrics ? "traefik: {metrics: \"%s\"}%n".formatted(traefik.metrics()) : ""));
     }
 
     /** Starts an application here, with labels for that rule. */

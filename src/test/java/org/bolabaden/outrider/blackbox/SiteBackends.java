@@ -21,12 +21,16 @@ final class SiteBackends implements AutoCloseable {
 
     /** Starts one, which speaks HTTP/1.1 and HTTP/2, and returns its port. */
     int start(String name, HttpServerOptions options) {
+        return start(name, options, "127.0.0.1", Sidecar.freePort());
+    }
+
+    int start(String name, HttpServerOptions options, String address, int port) {
         HttpServer server = vertx.createHttpServer(options)
                 .exceptionHandler(reset -> {})
                 .connectionHandler(connection -> connection.exceptionHandler(reset -> {}))
                 .webSocketHandler(socket -> socket.textMessageHandler(socket::writeTextMessage))
                 .requestHandler(request -> request.body().onSuccess(body -> answer(name, request, body.length())))
-                .listen(Sidecar.freePort(), "127.0.0.1")
+                .listen(port, address)
                 .toCompletionStage()
                 .toCompletableFuture()
                 .join();
@@ -39,14 +43,16 @@ final class SiteBackends implements AutoCloseable {
     }
 
     int start(String name, Pki.Issued certificate) {
-        return start(
-                name,
-                new HttpServerOptions()
-                        .setSsl(true)
-                        .setUseAlpn(true)
-                        .setKeyCertOptions(new PemKeyCertOptions()
-                                .setCertPath(certificate.certificate().toString())
-                                .setKeyPath(certificate.key().toString())));
+        return start(name, secured(certificate));
+    }
+
+    static HttpServerOptions secured(Pki.Issued certificate) {
+        return new HttpServerOptions()
+                .setSsl(true)
+                .setUseAlpn(true)
+                .setKeyCertOptions(new PemKeyCertOptions()
+                        .setCertPath(certificate.certificate().toString())
+                        .setKeyPath(certificate.key().toString()));
     }
 
     /** One that takes nothing without the PROXY protocol. */

@@ -51,6 +51,9 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
                 if (started.closes().isPresent() && DrainText.sessions(drain) > 0) {
                     printResult(
                             "WebSockets and streams last until the application ends them: stop or restart its containers, and repeat this command");
+                } else if (DrainText.sessions(drain) > 0 && !DrainText.isDryRun(drain)) {
+                    printResult(
+                            "in Traefik, an idle connection can look like a silent stream until it closes after 90 s: repeat this command to wait longer");
                 }
                 return new Outcome(drain, false);
             }

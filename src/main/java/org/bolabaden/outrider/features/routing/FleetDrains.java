@@ -66,7 +66,7 @@ record FleetDrains(
                         .flatMap(Service::route)
                         .isPresent())
                 .forEach(backend -> all.putIfAbsent(backend, new BackendSessionCounter.Busy(0, false)));
-        // Traefik does not count the connections that it passes through.
+        // The connections of a passthrough copy are counted below, by its own node.
         discoveryLoop.routing().planned().passthroughCopies().forEach((backend, copy) -> {
             if (copy.drained()) {
                 all.put(backend, new BackendSessionCounter.Busy(0, copy.inUse()));

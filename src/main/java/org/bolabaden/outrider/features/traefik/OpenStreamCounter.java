@@ -2,12 +2,12 @@ package org.bolabaden.outrider.features.traefik;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointsForTlsRouters;
@@ -17,39 +17,52 @@ import org.bolabaden.outrider.health.probe.socket.TcpConnectionIdleTimes;
 import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 
 /**
- * Counts the WebSockets and gRPC streams that may still lead through this node's Traefik to a closed site.
+ * Counts the WebSockets, streams and hidden requests that may still lead through this node's Traefik to a drained backend.
  *
  * <p>A silent stream looks like one of the idle connections that Traefik keeps for 90 s. So a connection counts until
  * it is ruled out: no client's connection has its times, or Traefik's counters say that all requests have ended.
+ * The counters prove nothing for a {@code listed} backend, one of services.yaml, since Outrider rewrites its services.
  */
 record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) {
+    private static final Duration OVER_IDLE_TIMEOUT = Duration.ofSeconds(91);
 
-    /**
-     * Returns how many of these connections to a backend of the service may carry a stream.
-     *
-     * @param http1 true if all of them are known to carry HTTP/1 without TLS
-     */
-    long among(List<TcpConnectionIdleTimes> connections, boolean http1, Service service) {
-        if (connections.isEmpty()) {
-            return 0;
-        }
-        // HTTP/2 mixes the data of all clients, so its times tell nothing. Traefik uses it with each HTTPS server
-        // that offers it. At a listed backend, Traefik's own health check would keep such a connection open for good.
-        boolean http2 = service.route()
-                .map(route -> route.http2() || !http1)
-                .orElse(service.protocol().http2());
-        long possible = http2 ? connections.size() : tunnels(connections);
-        return possible > 0 && service.route().isPresent() && haveAllEnded(connections) ? 0 : possible;
+    /** Counts among connections with HTTP/2. That mixes the data of all clients, so its times tell nothing. */
+    long shared(List<TcpConnectionIdleTimes> connections, boolean listed) {
+        return unlessAllEnded(connections, listed);
     }
 
-    private long tunnels(List<TcpConnectionIdleTimes> connections) {
+    /** Counts the connections with plain HTTP/1 that may carry a stream. */
+    long possible(List<TcpConnectionIdleTimes> connections, boolean listed) {
+        return unlessAllEnded(tunnels(connections), listed);
+    }
+
+    /** Counts only those that Traefik would have closed if they were idle, unless the site is known to have streams. */
+    long likely(List<TcpConnectionIdleTimes> connections, boolean listed) {
+        List<TcpConnectionIdleTimes> tunnels = tunnels(connections);
+        return unlessAllEnded(
+                !listed && !tunnels.isEmpty() && metrics.haveHadStreams(servicesOf(tunnels))
+                        ? tunnels
+                        : tunnels.stream()
+                                .filter(connection -> connection.isSilentFor(OVER_IDLE_TIMEOUT))
+                                .toList(),
+                listed);
+    }
+
+    private long unlessAllEnded(List<TcpConnectionIdleTimes> connections, boolean listed) {
+        return connections.isEmpty() || (!listed && haveAllEnded(connections)) ? 0 : connections.size();
+    }
+
+    private List<TcpConnectionIdleTimes> tunnels(List<TcpConnectionIdleTimes> connections) {
+        if (connections.isEmpty()) {
+            return connections;
+        }
         try {
             List<TcpConnectionIdleTimes> clients = TcpInfoReader.acceptedAt(clientPorts());
             return connections.stream()
                     .filter(connection -> clients.stream().anyMatch(connection::mayBeTunnelOf))
-                    .count();
+                    .toList();
         } catch (IOException untold) {
-            return connections.size();
+            return connections;
         }
     }
 
@@ -68,16 +81,20 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetricsExporter metrics) 
                 .collect(Collectors.toSet());
     }
 
-    private boolean haveAllEnded(List<TcpConnectionIdleTimes> connections) {
+    private Set<String> servicesOf(List<TcpConnectionIdleTimes> connections) {
         NestedServiceServerFinder tree =
                 new NestedServiceServerFinder(traefik.http().services());
         Set<InetSocketAddress> servers =
                 connections.stream().map(TcpConnectionIdleTimes::server).collect(Collectors.toSet());
-        Set<String> services = tree.services().keySet().stream()
+        return tree.services().keySet().stream()
                 .filter(name -> tree.servers(name).stream()
                         .flatMap(url -> TraefikDrainProgress.literal(url).stream())
                         .anyMatch(servers::contains))
                 .collect(Collectors.toSet());
+    }
+
+    private boolean haveAllEnded(List<TcpConnectionIdleTimes> connections) {
+        Set<String> services = servicesOf(connections);
         return traefik.http().routers().values().stream()
                         .filter(router -> services.contains(router.service()))
                         .allMatch(router -> router.tlsOptions().isPresent())

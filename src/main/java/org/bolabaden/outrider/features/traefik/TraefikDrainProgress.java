@@ -4,7 +4,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,9 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRoute;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetricsExporter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.NestedServiceServerFinder;
@@ -28,6 +30,9 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainManager;
+import org.bolabaden.outrider.health.drain.DrainRequest;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.health.probe.socket.TcpConnectionIdleTimes;
@@ -44,7 +49,7 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.jboss.logging.Logger;
 
 /**
- * Tells what this node's Traefik still sends to drained HTTP backends.
+ * Tells what this node's Traefik still sends to drained backends.
  *
  * <p>Traefik's API shows whether a backend gets new requests. Nothing of Traefik counts the running ones: its metrics
  * count a request when it ends, and never if the client leaves during the response. So they are counted by the
@@ -62,13 +67,31 @@ public final class TraefikDrainProgress {
     private final TraefikMetricsExporter traefikMetrics;
     private final TraefikPoller poller;
 
+    /** What a connection to a backend carries. */
+    private enum Carries {
+        /** HTTP/1 without TLS, one request at a time. */
+        HTTP1,
+        /** HTTP/2, or HTTPS, where Traefik uses HTTP/2 with each server that offers it. */
+        SHARED_REQUESTS,
+        /** One client's TCP connection. */
+        SESSION
+    }
+
     /**
      * A backend to which Traefik may have sent requests.
      *
      * @param serving whether it still gets new ones
-     * @param addresses where its requests are counted, each with whether it speaks HTTP/1 without TLS
+     * @param addresses where its requests are counted
      */
-    private record Drained(boolean serving, Map<InetSocketAddress, Boolean> addresses) {}
+    private record Drained(
+            Service service, Backend backend, boolean serving, Map<InetSocketAddress, Carries> addresses) {
+
+        List<TcpConnectionIdleTimes> carrying(Carries what, List<TcpConnectionIdleTimes> connections) {
+            return connections.stream()
+                    .filter(connection -> addresses.get(connection.server()) == what)
+                    .toList();
+        }
+    }
 
     TraefikDrainProgress(
             RunningConfiguration configuration,
@@ -88,38 +111,46 @@ public final class TraefikDrainProgress {
 
     /** Returns the load of each drained backend that Traefik has a service for; none if its API has never answered. */
     public Map<BackendId, BackendSessionCounter.Busy> busy() {
-        Map<BackendId, Drained> drained =
-                poller.running().map(traefik -> drained(traefik)).orElse(Map.of());
-        List<TcpConnectionIdleTimes> connections = connections(drained.values());
+        return poller.running().map(this::busy).orElse(Map.of());
+    }
+
+    private Map<BackendId, BackendSessionCounter.Busy> busy(TraefikConfig traefik) {
+        List<Drained> drained =
+                Stream.concat(ofHttp(traefik).stream(), passedThrough(traefik)).toList();
+        List<TcpConnectionIdleTimes> connections = connections(drained.stream().map(Drained::addresses));
         Map<BackendId, BackendHealth> health = healthTracker.snapshot();
+        OpenStreamCounter counter = new OpenStreamCounter(traefik, traefikMetrics);
         Map<BackendId, BackendSessionCounter.Busy> busy = new HashMap<>();
-        drained.forEach((id, backend) -> {
+        for (Drained one : drained) {
             // A backend that hangs always has a check waiting, and would never count as empty.
-            BackendHealth known = health.get(id);
+            BackendHealth known = health.get(one.backend().id());
             boolean down = known != null && known.verdict().status() == BackendVerdict.Status.DOWN;
-            long sessions = Math.max(down ? 0 : running(backend, connections), streams(id, backend, connections));
-            busy.put(id, new BackendSessionCounter.Busy(sessions, backend.serving()));
-        });
+            long sessions = one.carrying(Carries.SESSION, connections).size()
+                    + Math.max(down ? 0 : running(one.addresses(), connections), streams(one, connections, counter));
+            busy.put(one.backend().id(), new BackendSessionCounter.Busy(sessions, one.serving()));
+        }
         return busy;
     }
 
     /**
-     * A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on
-     * writing.
+     * Counts the connections whose times cannot show that they are idle. Nearly every plain HTTP site has idle ones, so
+     * there it takes a sign of a stream, unless the site is closed for a migration. A redeploy ends such streams.
      */
-    private long streams(BackendId id, Drained backend, List<TcpConnectionIdleTimes> connections) {
-        List<TcpConnectionIdleTimes> own = connections.stream()
-                .filter(connection -> backend.addresses().containsKey(connection.server()))
-                .toList();
-        boolean http1 =
-                own.stream().allMatch(connection -> backend.addresses().getOrDefault(connection.server(), false));
-        return configuration
-                .services()
-                .service(id.service())
-                .filter(service -> isClosed(service))
-                .flatMap(service -> poller.running()
-                        .map(traefik -> new OpenStreamCounter(traefik, traefikMetrics).among(own, http1, service)))
-                .orElse(0L);
+    private long streams(Drained drained, List<TcpConnectionIdleTimes> connections, OpenStreamCounter counter) {
+        Service service = drained.service();
+        boolean listed =
+                service.section() == RegistrySection.HTTP && service.route().isEmpty();
+        List<TcpConnectionIdleTimes> http1 = drained.carrying(Carries.HTTP1, connections);
+        long shared = counter.shared(drained.carrying(Carries.SHARED_REQUESTS, connections), listed);
+        if (isClosed(service)) {
+            return shared + counter.possible(http1, listed);
+        }
+        boolean redeploy = drainManager
+                .inForce()
+                .covering(service, drained.backend())
+                .flatMap(Drain::reason)
+                .equals(Optional.of(DrainRequest.REDEPLOY));
+        return shared + (redeploy ? 0 : counter.likely(http1, listed));
     }
 
     private boolean isClosed(Service service) {
@@ -130,7 +161,7 @@ public final class TraefikDrainProgress {
     public long running(DiscoveredRoute route) {
         return poller.running()
                 .map(traefik -> labelled(route, false, traefik))
-                .map(containers -> running(containers, connections(List.of(containers))))
+                .map(containers -> running(containers, connections(Stream.of(containers))))
                 .orElse(0L);
     }
 
@@ -166,19 +197,19 @@ public final class TraefikDrainProgress {
     /** Returns the URLs of this node's containers behind the route. */
     public List<URI> containers(DiscoveredRoute route) {
         return poller.running().stream()
-                .flatMap(traefik -> servers(routersOf(route, traefik), traefik))
+                .flatMap(traefik -> servers(routersOf(route, traefik), traefik.http()))
                 .toList();
     }
 
-    private Map<BackendId, Drained> drained(TraefikConfig traefik) {
-        Set<BackendId> ids = drainManager.inForce().among(configuration.services());
-        Set<DrainId> drains =
-                drainManager.inForce().all().stream().map(Drain::id).collect(Collectors.toSet());
+    private List<Drained> ofHttp(TraefikConfig traefik) {
+        Drains inForce = drainManager.inForce();
+        Set<BackendId> ids = inForce.among(configuration.services());
+        Set<DrainId> drains = inForce.all().stream().map(Drain::id).collect(Collectors.toSet());
         Set<Endpoint> stillInUse = configuration.services().backends().stream()
                 .filter(backend -> !ids.contains(backend.id()))
                 .map(Backend::address)
                 .collect(Collectors.toSet());
-        Map<BackendId, Drained> drained = new HashMap<>();
+        List<Drained> drained = new ArrayList<>();
         for (ServicePlan plan : latestPlan.expected().services().values()) {
             Service service = plan.service();
             for (ServerPlan server : plan.servers()) {
@@ -192,17 +223,65 @@ public final class TraefikDrainProgress {
                                     server,
                                     poller.loadedServices().during(drains),
                                     isClosed(service) ? Set.of() : stillInUse)
-                            .ifPresent(found -> drained.put(backend.id(), found));
+                            .ifPresent(drained::add);
                 } else if (backend.local()) {
-                    drained.put(backend.id(), labelled(service.route().get(), isClosed(service), traefik));
+                    drained.add(new Drained(
+                            service, backend, false, labelled(service.route().get(), isClosed(service), traefik)));
                 }
             }
+            localOnly(service, traefik, drains).ifPresent(drained::add);
         }
         return drained;
     }
 
+    /**
+     * A site closes with its whole host, also on a node that has no backend of it. That node's containers for the host
+     * are counted under the site's first backend.
+     */
+    private Optional<Drained> localOnly(Service service, TraefikConfig traefik, Set<DrainId> drains) {
+        MaintenancePageSettings closure = drainManager.inForce().closures().get(service.name());
+        if (closure == null
+                || closure.isOfOneRoute()
+                || service.backends().stream().anyMatch(Backend::local)) {
+            return Optional.empty();
+        }
+        return service.route()
+                .map(route -> labelled(route, true, traefik))
+                .filter(addresses -> !addresses.isEmpty())
+                .flatMap(addresses -> service.backends().stream()
+                        .findFirst()
+                        .map(first -> new Drained(
+                                service,
+                                first,
+                                !hasPage(service, poller.loadedServices().during(drains)),
+                                addresses)));
+    }
+
+    /** Describes this node's drained passthrough copies. The other nodes' connections pass this Traefik too. */
+    private Stream<Drained> passedThrough(TraefikConfig traefik) {
+        return discoveryLoop.routing().planned().passthrough().stream()
+                .flatMap(name -> name.byBackend().entrySet().stream()
+                        .filter(copy -> copy.getKey().local() && copy.getValue().drained())
+                        .map(copy -> new Drained(name.service(), copy.getKey(), false, behind(name, traefik))));
+    }
+
+    private Map<InetSocketAddress, Carries> behind(PassthroughService name, TraefikConfig traefik) {
+        Map<InetSocketAddress, Carries> addresses = new HashMap<>();
+        discoveryLoop.view().own().stream()
+                .flatMap(own -> own.passthrough().claims().stream())
+                .filter(route -> route.name().equals(name.copies().name()))
+                .forEach(route -> {
+                    TraefikConfig.Routing routing =
+                            route.kind() == PassthroughRoute.Kind.TCP ? traefik.tcp() : traefik.http();
+                    Stream<Router> routers = ofHost(name.host(), routing)
+                            .filter(router -> router.entryPoints().contains(route.entryPoint()));
+                    addresses.putAll(addresses(servers(routers, routing)));
+                });
+        return addresses;
+    }
+
     /** Describes a backend of services.yaml; empty if Traefik does not show its service. */
-    private static Optional<Drained> written(
+    private Optional<Drained> written(
             Service service, ServerPlan server, Optional<NestedServiceServerFinder> loaded, Set<Endpoint> stillInUse) {
         String name = service.name().value() + "@file";
         if (loaded.isPresent() && !loaded.get().services().containsKey(name)) {
@@ -212,9 +291,6 @@ public final class TraefikDrainProgress {
         Optional<InetSocketAddress> address = server.address()
                 .or(() -> HostName.literal(backend.address().host()))
                 .map(host -> new InetSocketAddress(host, backend.address().port()));
-        boolean closed = loaded.filter(
-                        tree -> tree.services().containsKey(MaintenancePageSettings.router(service.name()) + "@file"))
-                .isPresent();
         boolean serving = loaded.isEmpty()
                 || loaded.get().firstServers(name).stream()
                         .anyMatch(url -> backend.url()
@@ -222,27 +298,60 @@ public final class TraefikDrainProgress {
                                         .orElse(backend.address())
                                         .equals(Endpoint.of(url))
                                 || (address.isPresent() && address.equals(literal(url))));
-        // A connection does not show for which service it is used, so an address that others share is not counted.
-        boolean shared = backend.url().isPresent() || stillInUse.contains(backend.address());
         boolean http1 = !backend.tls() && !backend.protocol().http2();
-        return Optional.of(
-                new Drained(serving && !closed, shared || address.isEmpty() ? Map.of() : Map.of(address.get(), http1)));
+        // A connection does not show for which service it is used. At a plain address that others share, their requests
+        // would hold up each drain.
+        boolean counted = !isCountedByItsNode(backend) && !(http1 && stillInUse.contains(backend.address()));
+        return Optional.of(new Drained(
+                service,
+                backend,
+                serving && !hasPage(service, loaded),
+                address.filter(_ -> counted)
+                        .map(at -> Map.of(at, http1 ? Carries.HTTP1 : Carries.SHARED_REQUESTS))
+                        .orElse(Map.of())));
     }
 
-    /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
-    private Drained labelled(DiscoveredRoute route, boolean wholeHost, TraefikConfig traefik) {
-        Stream<Router> ofHost = traefik.http().routers().values().stream()
-                .filter(router -> wholeHost
-                        && !router.isOwn()
+    /** A node's edge keeps its connections for other sites. That node counts its own backends, if they are drained too. */
+    private boolean isCountedByItsNode(Backend backend) {
+        return backend.url().isPresent()
+                && configuration.services().nodes().containsKey(backend.node())
+                && drainManager
+                        .inForce()
+                        .of(new DrainTarget.OfBackend(backend.id()))
+                        .isEmpty();
+    }
+
+    private static boolean hasPage(Service service, Optional<NestedServiceServerFinder> loaded) {
+        return loaded.filter(
+                        tree -> tree.services().containsKey(MaintenancePageSettings.router(service.name()) + "@file"))
+                .isPresent();
+    }
+
+    /** Returns the addresses of this node's containers behind a route. Discovery knows whether they get new requests. */
+    private Map<InetSocketAddress, Carries> labelled(DiscoveredRoute route, boolean wholeHost, TraefikConfig traefik) {
+        Stream<Router> others = wholeHost ? ofHost(route.host().text(), traefik.http()) : Stream.empty();
+        return addresses(servers(Stream.concat(routersOf(route, traefik), others), traefik.http()));
+    }
+
+    private static Stream<Router> ofHost(String host, TraefikConfig.Routing routing) {
+        return routing.routers().values().stream()
+                .filter(router -> !router.isOwn()
                         && router.rule()
-                                .filter(rule ->
-                                        rule.hosts().contains(route.host().text()))
+                                .filter(rule -> rule.hosts().contains(host))
                                 .isPresent());
-        Map<InetSocketAddress, Boolean> addresses = new HashMap<>();
-        servers(Stream.concat(routersOf(route, traefik), ofHost), traefik)
-                .forEach(url ->
-                        literal(url).ifPresent(address -> addresses.put(address, "http".equals(url.getScheme()))));
-        return new Drained(false, addresses);
+    }
+
+    private static Map<InetSocketAddress, Carries> addresses(Stream<URI> servers) {
+        Map<InetSocketAddress, Carries> addresses = new HashMap<>();
+        servers.forEach(url -> literal(url)
+                .ifPresent(address -> addresses.put(
+                        address,
+                        switch (String.valueOf(url.getScheme())) {
+                            case "http" -> Carries.HTTP1;
+                            case NestedServiceServerFinder.TCP -> Carries.SESSION;
+                            default -> Carries.SHARED_REQUESTS;
+                        })));
+        return addresses;
     }
 
     Stream<Router> routersOf(DiscoveredRoute route, TraefikConfig traefik) {
@@ -253,9 +362,8 @@ public final class TraefikDrainProgress {
                 .flatMap(own -> Stream.ofNullable(traefik.http().routers().get(own.router())));
     }
 
-    private static Stream<URI> servers(Stream<Router> routers, TraefikConfig traefik) {
-        NestedServiceServerFinder services =
-                new NestedServiceServerFinder(traefik.http().services());
+    private static Stream<URI> servers(Stream<Router> routers, TraefikConfig.Routing routing) {
+        NestedServiceServerFinder services = new NestedServiceServerFinder(routing.services());
         return routers.flatMap(router -> services.servers(router.service()).stream());
     }
 
@@ -265,22 +373,23 @@ public final class TraefikDrainProgress {
         return HostName.literal(server.host()).map(host -> new InetSocketAddress(host, server.port()));
     }
 
-    private static List<TcpConnectionIdleTimes> connections(Collection<Drained> drained) {
+    private static List<TcpConnectionIdleTimes> connections(Stream<Map<InetSocketAddress, Carries>> addresses) {
         try {
-            return TcpInfoReader.ofOthersTo(drained.stream()
-                    .flatMap(backend -> backend.addresses().keySet().stream())
-                    .collect(Collectors.toSet()));
+            return TcpInfoReader.ofOthersTo(
+                    addresses.flatMap(some -> some.keySet().stream()).collect(Collectors.toSet()));
         } catch (IOException untold) {
             LOG.debug("the requests that run through Traefik cannot be counted", untold);
             return List.of();
         }
     }
 
-    private static long running(Drained backend, List<TcpConnectionIdleTimes> connections) {
+    private static long running(Map<InetSocketAddress, Carries> addresses, List<TcpConnectionIdleTimes> connections) {
         return connections.stream()
                 .filter(connection -> {
-                    Boolean http1 = backend.addresses().get(connection.server());
-                    return http1 != null && connection.hasRunningRequest(http1);
+                    Carries what = addresses.get(connection.server());
+                    return what != null
+                            && what != Carries.SESSION
+                            && connection.hasRunningRequest(what == Carries.HTTP1);
                 })
                 .count();
     }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,5 +27,15 @@ final class IdleHttpsServiceDetector {
                         Double::sum));
         unfinished.keySet().retainAll(services);
         return !unfinished.isEmpty() && unfinished.values().stream().allMatch(count -> count == 0);
+    }
+
+    static boolean haveHadStreams(String page, Set<String> services) {
+        Set<String> streaming = new HashSet<>();
+        PrometheusTextParser.read(page, METRICS, sample -> {
+            if (TraefikRequestCounts.STREAMS.contains(sample.label("protocol"))) {
+                streaming.add(sample.label("service"));
+            }
+        });
+        return streaming.stream().anyMatch(services::contains);
     }
 }

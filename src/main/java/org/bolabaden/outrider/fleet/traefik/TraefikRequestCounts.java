@@ -28,7 +28,7 @@ record TraefikRequestCounts(long startMillis, Map<TraefikMetricKey, RequestCount
             "traefik_service_request_duration_seconds_count");
 
     // These last as long as the client stays, which says nothing of the application's speed.
-    private static final Set<String> STREAMS = Set.of("websocket", "sse");
+    static final Set<String> STREAMS = Set.of("websocket", "sse");
 
     /** Reads the samples of one page. */
     static TraefikRequestCounts read(List<Sample> page) {

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
@@ -367,6 +368,27 @@ class PassThroughIT {
                         .exit())
                 .isZero();
         PassthroughSites.awaitServed(fleet, cedar, "files", alder);
+    }
+
+    @Test
+    void theWaitForADrainedCopyLastsWhileAConnectionIsPassedThroughToIt() {
+        String copy = "tunnel.example.org/alder:443";
+        PassthroughSites.publish(alder, "tunnel");
+        PassthroughSites.awaitServed(fleet, cedar, "tunnel", alder);
+        try (FleetClient client = fleet.newClient(Source.STRANGER)) {
+            assertThat(client.ask(cedar, Sites.url("tunnel")).seen("node")).isEqualTo("alder");
+            PassthroughSites.publish(birch, "tunnel");
+            Sites.awaitHeard(fleet, birch, cedar);
+            Sites.awaitHeard(fleet, birch, alder);
+
+            var open = cedar.outrider().run("drain", copy, "--wait", "--timeout", "15s");
+
+            assertThat(open.text()).contains("1 session is left after 15 s");
+            assertThat(open.exit()).isOne();
+            assertThat(client.ask(cedar, Sites.url("tunnel")).seen("node")).isEqualTo("alder");
+        }
+        assertThat(cedar.outrider().run("drain", copy, "--wait").exit()).isZero();
+        cedar.outrider().run("undrain", copy);
     }
 
     @Test

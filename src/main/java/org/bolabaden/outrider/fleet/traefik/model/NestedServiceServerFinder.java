@@ -13,9 +13,12 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Finds the servers of a service, through the services that it hands its requests to. Pure.
  *
- * @param services Traefik's HTTP services, by their full names
+ * @param services Traefik's services of one protocol, by their full names
  */
 public record NestedServiceServerFinder(Map<String, TraefikService> services) {
+    /** The scheme that the address of a TCP server gets. */
+    public static final String TCP = "tcp";
+
     /** Returns the URLs of all servers that the service may use. */
     public List<URI> servers(String service) {
         return urls(service, TraefikService::children, new HashSet<>());
@@ -39,7 +42,8 @@ public record NestedServiceServerFinder(Map<String, TraefikService> services) {
             return List.of();
         }
         List<URI> urls = new ArrayList<>();
-        service.servers().forEach(url -> parse(url).ifPresent(urls::add));
+        String scheme = service.protocol() == Protocol.HTTP ? "" : TCP + "://";
+        service.servers().forEach(url -> parse(scheme + url).ifPresent(urls::add));
         children.apply(service).forEach(child -> urls.addAll(urls(child, children, seen)));
         return List.copyOf(urls);
     }

@@ -2,7 +2,9 @@ package org.bolabaden.outrider.health.probe.socket;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the kernel knows of the last traffic on a client's TCP connection. Pure.
@@ -51,6 +53,14 @@ public record TcpConnectionIdleTimes(
      */
     public boolean mayBeTunnelOf(TcpConnectionIdleTimes client) {
         return coincide(sinceSent, client.sinceReceived) || coincide(sinceReceived, client.sinceSent);
+    }
+
+    /** Returns true if the connection has carried data, but none in either direction for that long. */
+    public boolean isSilentFor(Duration time) {
+        return Stream.concat(sinceSent.stream(), sinceReceived.stream())
+                .min(Comparator.naturalOrder())
+                .filter(silence -> silence.compareTo(time) >= 0)
+                .isPresent();
     }
 
     private static boolean coincide(Optional<Duration> one, Optional<Duration> other) {
