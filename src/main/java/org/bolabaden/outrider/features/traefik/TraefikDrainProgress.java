@@ -141,16 +141,16 @@ public final class TraefikDrainProgress {
         boolean listed =
                 service.section() == RegistrySection.HTTP && service.route().isEmpty();
         List<TcpConnectionIdleTimes> http1 = drained.carrying(Carries.HTTP1, connections);
-        long shared = counter.shared(drained.carrying(Carries.SHARED_REQUESTS, connections), listed);
+        List<TcpConnectionIdleTimes> shared = drained.carrying(Carries.SHARED_REQUESTS, connections);
         if (isClosed(service)) {
-            return shared + counter.possible(http1, listed);
+            return counter.shared(shared, listed) + counter.possible(http1, listed);
         }
         boolean redeploy = drainManager
                 .inForce()
                 .covering(service, drained.backend())
                 .flatMap(Drain::reason)
                 .equals(Optional.of(DrainRequest.REDEPLOY));
-        return shared + (redeploy ? 0 : counter.likely(http1, listed));
+        return redeploy ? 0 : counter.shared(shared, listed) + counter.likely(http1, listed);
     }
 
     private boolean isClosed(Service service) {
