@@ -102,7 +102,10 @@ class NodesComeAndGoIT {
                 .containsSubsequence(
                         "bring the images",
                         "restart Traefik for that on node1.example.org:",
-                        "node2.example.org is a node, one of 2");
+                        "node2.example.org is a node, one of 2")
+                .as("a private node belongs into no DNS record")
+                .contains("leave it private")
+                .doesNotContain("its public address in DNS");
 
         String secrets =
                 "cd /etc/bolabaden/secrets; cat peers_token registry/password; stat -c '%a %u:%g' . peers_token";
