@@ -205,6 +205,7 @@ final class OverviewEvaluator {
         return input.services().stream()
                 .anyMatch(service -> service.name().equals(name)
                         && !service.site()
+                        && !service.backends().isEmpty()
                         && service.backends().stream().noneMatch(OverviewInput.OfBackend::serving));
     }
 }

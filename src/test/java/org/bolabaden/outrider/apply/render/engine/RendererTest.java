@@ -137,7 +137,7 @@ class RendererTest {
                 "{s.cache.scope}| there is no `scope` in {s.cache.scope}, because its parent value is null here; "
                         + "test that value first with {#if …}",
                 "{hapoxy.socket}| there is no `hapoxy` in {hapoxy.socket}; did you mean `haproxy`?",
-                "{zzzzzz}| there is no `zzzzzz` in {zzzzzz}; there are: bindsTcp, cacheTimes, edgeRouters, haproxy, hop, http, httpFrontend, "
+                "{zzzzzz}| there is no `zzzzzz` in {zzzzzz}; there are: bindsTcp, cacheTimes, edgeRouters, haproxy, hasStandbys, hop, http, httpFrontend, "
                         + "maintenance, node, ownTls, registry, s, services, severalEdges, sites, tcp, traefik, version",
                 "{#for x in s}{/for}| `s` is a service, which a loop cannot go through; expected a list"
             })
