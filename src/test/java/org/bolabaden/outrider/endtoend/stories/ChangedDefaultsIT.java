@@ -156,7 +156,7 @@ class ChangedDefaultsIT {
 
     @Test
     void itListsEachPoolWithDataAndEachListedServiceWithoutALineAndNothingElse() {
-        assertThat(listed.lines().filter(line -> !line.matches("(Add|To serve|Take) .*")))
+        assertThat(listed.lines().filter(line -> !line.matches("(Add|Label|To serve|Take) .*")))
                 .map(line -> line.split(" ", 2)[0])
                 .containsExactlyInAnyOrder(
                         "notes.example.org",
@@ -172,9 +172,9 @@ class ChangedDefaultsIT {
     }
 
     @Test
-    void eachEntryNamesTheDataTheOtherCopyAndBothLines() {
+    void eachEntryNamesTheDataTheOtherCopyAndBothRemedies() {
         assertThat(listed)
-                .containsPattern("notes on alder.*notes_data.*the copy on birch.*\n.*copies: pool.*copies: single")
+                .containsPattern("notes on alder.*notes_data.*the copy on birch.*\n.*copies: pool.*merge their data")
                 .containsPattern("board.example.org would get no client on alder.*staff.*\n.*nodes: \\[alder]")
                 .containsPattern("viewer.example.org would be served only by alder.*\n.*'middlewares: \\[]'")
                 .containsPattern("shop1 on alder.*shop1_data.*shop2 on the same node")
