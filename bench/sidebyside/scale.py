@@ -32,6 +32,7 @@ HOW = (
     "All figures are of the first node, while the containers start on the second. The CPU for a new container "
     f"includes the {AFTER_A_CHANGE} s after it. The drains are made while a container starts each second. "
     "The fleets of a size rest at the same time, and take turns for all else. The start and the drains are measured once. "
+    "The second fleet starts while the first still probes its sites, so the starts and their failed probes do not compare. "
     "Each other cell has the median of the rounds, with their range."
 )
 
