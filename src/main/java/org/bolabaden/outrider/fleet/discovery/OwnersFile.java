@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeExposureJson;
@@ -23,24 +22,24 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param self the name that this node had
  * @param dead the dead nodes, each with its last sign of life
  * @param pools the hosts that were reported as pools, each with the time of the report
- * @param formerPools the claims with data that stay a pool after an upgrade; empty in the file of a release that read no mounts
  * @param exposures which nodes and sites are public
  */
 public record OwnersFile(
         Optional<NodeName> self,
         Map<NodeName, Instant> dead,
         Map<String, Instant> pools,
-        Optional<Set<String>> formerPools,
+
         Map<NodeName, NodeExposure> exposures) {
     private static final String NAME = "owners.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
+    /** @param formerPools always empty. Without this key, 0.8.0 would take its refused copies for pools after a rollback */
     @RegisterForReflection
     private record Stored(
             Optional<String> node,
             Map<String, Instant> dead,
             Map<String, Instant> pools,
-            Optional<List<String>> formerPools,
+            List<String> formerPools,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposureJson> exposures)
             implements JsonRecord {
         OwnersFile toOwners() {
@@ -49,11 +48,7 @@ public record OwnersFile(
             Map<NodeName, NodeExposure> byNode = new TreeMap<>();
             exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure.toExposure()));
             return new OwnersFile(
-                    node.filter(HostName::isValid).map(NodeName::new),
-                    deaths,
-                    new TreeMap<>(pools),
-                    formerPools.map(Set::copyOf),
-                    byNode);
+                    node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools), byNode);
         }
     }
 
@@ -63,7 +58,7 @@ public record OwnersFile(
      */
     public static OwnersFile read(Path stateDirectory) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toOwners)
-                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of()), Map.of()));
+                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of(), Map.of()));
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
@@ -74,11 +69,6 @@ public record OwnersFile(
         exposures.forEach((node, exposure) -> byName.put(node.value(), NodeExposureJson.of(exposure)));
         FILE.write(
                 stateDirectory.resolve(NAME),
-                new Stored(
-                        self.map(NodeName::value),
-                        deaths,
-                        new TreeMap<>(pools),
-                        formerPools.map(ids -> ids.stream().sorted().toList()),
-                        byName));
+                new Stored(self.map(NodeName::value), deaths, new TreeMap<>(pools), List.of(), byName));
     }
 }

@@ -1,13 +1,11 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -98,28 +96,6 @@ public record LocalPublishedServices(
     /** Returns a copy with the states of all containers. */
     public LocalPublishedServices with(ContainerStates all) {
         return new LocalPublishedServices(published, notReached, routers, running, Optional.of(all));
-    }
-
-    /** Returns true if mounts decide for the router, Traefik's service or published service with this key. */
-    public boolean hasOwnData(String key) {
-        return routers.get(key) == CopyPolicy.OWN_DATA
-                || published.stream()
-                        .anyMatch(one -> one.copyPolicy() == CopyPolicy.OWN_DATA
-                                && one.key().equals(key));
-    }
-
-    /** Returns a copy in which the containers with these keys are pools, whatever their mounts. */
-    public LocalPublishedServices asPools(Set<String> keys) {
-        Map<String, CopyPolicy> pooled = new HashMap<>(routers);
-        keys.forEach(key -> pooled.replace(key, CopyPolicy.OWN_DATA, CopyPolicy.POOL));
-        return new LocalPublishedServices(
-                published.stream()
-                        .map(one -> keys.contains(one.key()) ? one.with(CopyPolicy.POOL) : one)
-                        .toList(),
-                notReached,
-                pooled,
-                running,
-                states);
     }
 
     public ContainerActivity activity() {

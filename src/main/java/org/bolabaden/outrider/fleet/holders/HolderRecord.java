@@ -39,9 +39,6 @@ public record HolderRecord(
             .thenComparing(holder -> holder.state != State.FORGOTTEN)
             .thenComparing(HolderRecord::node, Comparator.reverseOrder());
     private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(HolderRecord::revision)
-            // A node of 0.7.0 repeats a record without its data, and calls it single.
-            .thenComparing(holder -> !holder.data.isEmpty())
-            .thenComparing(holder -> holder.copyPolicy == CopyPolicy.OWN_DATA)
             .thenComparing(HolderRecord::state, Comparator.reverseOrder())
             .thenComparing(holder ->
                     holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused() + holder.data);

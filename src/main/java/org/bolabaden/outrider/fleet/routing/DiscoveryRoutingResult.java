@@ -139,7 +139,6 @@ public final class DiscoveryRoutingResult {
                         previous.holders.reporter().flatMap(holders -> holders.causes(now)),
                         previous.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         previous.pools.note(served, now).stream(),
-                        previous.formerPools.causes(now),
                         labelled.taken().stream().map(port -> port.cause(now)),
                         NodeMoveDiagnostics.of(previous.moves, now),
                         FleetSizeLimit.of(

@@ -60,7 +60,7 @@ public final class FleetRoutingCalculator {
 
     private final FleetRoutingInput input;
     private final PreviousRoutingState previous;
-    private final FormerPools formerPools;
+
     private final Instant now;
     private final RoutingStepCache steps;
     private final RouterLabelSettings labels;
@@ -70,9 +70,9 @@ public final class FleetRoutingCalculator {
 
     private record WithMounts(Configuration configured) {}
 
-    private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous, FormerPools formerPools) {
+    private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous) {
         this.input = input;
-        this.formerPools = formerPools;
+
         this.previous = previous;
         this.now = input.now();
         this.steps = new RoutingStepCache(previous.results);
@@ -104,11 +104,7 @@ public final class FleetRoutingCalculator {
         if (input.configured().settings().discovery().isEmpty()) {
             return RoutingWithoutDiscovery.decide(input, previous);
         }
-        FormerPools pools = previous.formerPools.after(
-                previous.routes,
-                ConfiguredNodes.of(input.configured()).self(),
-                input.own().docker());
-        return new FleetRoutingCalculator(input.withContainers(pools::appliedTo), previous, pools).decide();
+        return new FleetRoutingCalculator(input, previous).decide();
     }
 
     /** Until Docker has answered, the labels that an earlier process knew count. */
@@ -166,7 +162,7 @@ public final class FleetRoutingCalculator {
         UndeclaredPoolWarnings pools =
                 steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
         SavedRouting saved = assembler.saved(
-                holders.stored(), ranked.all(), report, labelled, labels, pools, formerPools, gone.notes(), exposure);
+                holders.stored(), ranked.all(), report, labelled, labels, pools, gone.notes(), exposure);
         PlannedRouting planned = new PlannedRouting(
                 assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
                 passthroughServices,
@@ -182,7 +178,6 @@ public final class FleetRoutingCalculator {
                 moves,
                 labelled.known().ports(),
                 pools,
-                formerPools,
                 previous.faults.after(assembler.labelFaults(choices), now),
                 Optional.of(discovered),
                 steps.kept(),

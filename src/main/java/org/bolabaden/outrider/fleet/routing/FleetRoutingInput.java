@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
@@ -48,20 +47,6 @@ public record FleetRoutingInput(
             Drains drains,
             Instant now) {
         this(configured, own, peers, connectivity, passthrough, drains, now, false, Map.of());
-    }
-
-    FleetRoutingInput withContainers(UnaryOperator<LocalPublishedServices> change) {
-        OwnNode changed = new OwnNode(
-                own.traefik,
-                own.docker.map(change),
-                own.freePorts,
-                own.caCertificates,
-                own.caCertificatesCopied,
-                own.relayPort,
-                own.filtered,
-                own.publicAddresses);
-        return new FleetRoutingInput(
-                configured, changed, peers, connectivity, passthrough, drains, now, recovering, checked);
     }
 
     /**

@@ -28,7 +28,7 @@ public final class PreviousRoutingState {
     final NodeMoves moves;
     final Set<Integer> ports;
     final UndeclaredPoolWarnings pools;
-    final FormerPools formerPools;
+
     final PendingLabelErrors faults;
     final Optional<ConfigWithDiscoveredServices> state;
     final RoutingStepCache.Kept results;
@@ -43,7 +43,6 @@ public final class PreviousRoutingState {
             NodeMoves moves,
             Set<Integer> ports,
             UndeclaredPoolWarnings pools,
-            FormerPools formerPools,
             PendingLabelErrors faults,
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
@@ -56,7 +55,7 @@ public final class PreviousRoutingState {
         this.moves = moves;
         this.ports = ports;
         this.pools = pools;
-        this.formerPools = formerPools;
+
         this.faults = faults;
         this.state = state;
         this.results = results;
@@ -81,7 +80,6 @@ public final class PreviousRoutingState {
                 NodeMoves.NONE,
                 saved.containers().ports(),
                 new UndeclaredPoolWarnings(saved.owners().pools()),
-                FormerPools.restored(saved.owners().formerPools(), routes, nodes.self()),
                 PendingLabelErrors.NONE,
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
@@ -97,7 +95,7 @@ public final class PreviousRoutingState {
 
     PreviousRoutingState with(RoutingStepCache.Kept kept) {
         return new PreviousRoutingState(
-                labels, own, routes, moves, ports, pools, formerPools, faults, state, kept, gone, holders, exposures);
+                labels, own, routes, moves, ports, pools, faults, state, kept, gone, holders, exposures);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -126,7 +124,6 @@ public final class PreviousRoutingState {
                 moves,
                 ports,
                 pools,
-                formerPools,
                 faults,
                 state,
                 results,

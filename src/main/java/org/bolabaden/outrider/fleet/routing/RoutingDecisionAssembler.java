@@ -95,15 +95,11 @@ record RoutingDecisionAssembler(
             ServicesFromOutriderLabels labelled,
             RouterLabelSettings labels,
             UndeclaredPoolWarnings pools,
-            FormerPools formerPools,
             GoneNotes gone,
             FleetExposure exposure) {
         OwnersFile owners = new OwnersFile(
-                Optional.of(nodes.self()),
-                input.connectivity().dead(),
-                pools.reportedAt(),
-                Optional.of(formerPools.ids()),
-                exposure.byNode());
+                Optional.of(nodes.self()), input.connectivity().dead(), pools.reportedAt(), exposure.byNode());
+
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
         report.routes().ifPresent(own -> routes.put(nodes.self(), own));
         return new SavedRouting(routes, labelled.known(), owners, gone, labels.settings(), holders);

@@ -11,15 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.holders.FleetView;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
-import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.support.cause.CauseKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -291,75 +288,5 @@ class OwnDataHoldersTest {
         up(1, "shop", "shop_data");
 
         assertThat(writes()).containsOnly("shop@node1");
-    }
-
-    @Test
-    void aLoneContainerIsRefusedAtNoStepOfAnUpgrade() {
-        Database lone = upUnderTheLastRelease(1);
-
-        upgrade(lone);
-        for (int round = 0; round < 10; round++) {
-            assertThat(fleet.hosts)
-                    .flatMap(host ->
-                            host.decided().running().registry().services().values())
-                    .hasSize(6)
-                    .allMatch(service -> !service.backends().isEmpty()
-                            && service.turn()
-                                    .map(turn -> turn.isAt(lone.host.name))
-                                    .orElse(true));
-            fleet.rounds(1);
-        }
-    }
-
-    @Test
-    void twoCopiesThatHaveBothServedStayAPoolAndAreAFaultUntilALabelChooses() {
-        Database first = upUnderTheLastRelease(1);
-        Database second = upUnderTheLastRelease(2);
-        List<String> before = writes();
-
-        upgrade(first, second);
-        fleet.pass(Duration.ofMinutes(11));
-        restartOutriders();
-        assertThat(writes()).isEqualTo(before).contains("shop@node1", "shop@node2");
-        assertThat(List.of(node(1), node(2))).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
-
-        second.copies = "single";
-        assertThat(writes()).containsOnly("shop@node2");
-    }
-
-    @Test
-    void aPoolThatGetsItsVolumesAfterTheUpgradeHasOneHolder() {
-        Database first = upUnderTheLastRelease(1);
-        Database second = upUnderTheLastRelease(2);
-        upgrade();
-        fleet.settle();
-
-        first.volume = "shop_data";
-        second.volume = "shop_data";
-
-        assertThat(writes()).containsOnly("shop@node1");
-    }
-
-    /** 0.7.0 read no mounts, so it has stored what is stored for a container without any. */
-    private Database upUnderTheLastRelease(int node) {
-        Database container = up(node, "shop", "");
-        fleet.pass(Duration.ofMinutes(1));
-        return container;
-    }
-
-    private void upgrade(Database... withVolumes) {
-        Stream.of(withVolumes).forEach(container -> container.volume = "shop_data");
-        for (DatabaseHost host : fleet.hosts) {
-            SavedRouting saved = host.saved;
-            OwnersFile owners = saved.owners();
-            host.saved = new SavedRouting(
-                    saved.routes(),
-                    saved.containers(),
-                    new OwnersFile(owners.self(), owners.dead(), owners.pools(), Optional.empty(), owners.exposures()),
-                    saved.gone(),
-                    saved.labels(),
-                    saved.holders());
-        }
-        restartOutriders();
     }
 }

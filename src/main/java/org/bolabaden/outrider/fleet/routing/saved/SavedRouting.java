@@ -2,7 +2,6 @@ package org.bolabaden.outrider.fleet.routing.saved;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
@@ -38,7 +37,7 @@ public record SavedRouting(
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
-            new OwnersFile(Optional.empty(), Map.of(), Map.of(), Optional.of(Set.of()), Map.of()),
+            new OwnersFile(Optional.empty(), Map.of(), Map.of(), Map.of()),
             GoneNotes.EMPTY,
             Map.of(),
             StoredHolders.UNSAVED);
