@@ -5,12 +5,7 @@
 PASSED_STEPS=target/verify-long.passed
 
 # Prints a name that changes with all that the tests build, run or read. It leaves out bench/, whose results --write changes.
-sources_key() {
-    local path
-    for path in .ci .mvn README.md demo docs helm-free-deploy outrider package pom.xml src verify; do
-        if [ -e $path ]; then find $path -name __pycache__ -prune -o -type f -print0; fi
-    done | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c 1-32
-}
+sources_key() { key_of .ci .mvn README.md demo docs helm-free-deploy outrider package pom.xml src verify; }
 
 # Prints a step with the options that change what it does. It has not passed with other options.
 record_of() { # STEP

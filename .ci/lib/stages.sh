@@ -1,6 +1,9 @@
 # Sourced by ./verify: runs its stages, one after the other or side by side, each with its log in target/ and its line in the summary.
 # shellcheck shell=bash disable=SC2034 # failed is for who sources this
 
+# shellcheck source=.ci/lib/progress.sh
+. "${BASH_SOURCE[0]%/*}/progress.sh"
+
 summary=()
 second_tries=()
 skipped=()
@@ -8,6 +11,8 @@ messages=()
 failed=no
 # With "yes", a stage shows nothing of its log but the errors, and prints its line when it ends.
 quiet=no
+# With "no", a stage runs only some of its tests, and so does not count as passed in the next run.
+whole=yes
 tests_run=0 tests_failed=0 tests_skipped=0
 declare -A begun=() failures_of=()
 # An answer that differs from the OpenAPI document fails its test, unless the test is waiting and simply asks again. That is a second try
@@ -21,6 +26,10 @@ export OUTRIDER_PRINT_CPU_TIME=true
 attempt() { # NAME COMMAND...
     local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals test line
     shift
+    if has_passed_before "$name"; then
+        printf 'verify: %-10s passed before, on the same inputs\n' "$name"
+        return
+    fi
     if [ "$1" != await ]; then announce "$name: runs, see $log"; fi
     mkdir -p target
     if [ "$1" != await ]; then : >"$(skipped_file "$name")"; fi
@@ -42,7 +51,9 @@ attempt() { # NAME COMMAND...
     done < <(sort -u "$(skipped_file "$name")")
     keep_class_times "$name"
     mapfile -t -O ${#messages[@]} messages < <(failure_messages "$name")
-    [ $outcome = passed ]
+    if [ $outcome = passed ] && [[ $whole = no || -s $(skipped_file "$name") ]]; then outcome=incomplete; fi
+    remember "$name" $outcome "$log"
+    [ $outcome != FAILED ]
 }
 
 # A quiet run says what runs only to somebody who watches.
@@ -177,6 +188,7 @@ stop_if_failed() {
 begin() { # NAME COMMAND...
     local name=$1
     shift
+    if has_passed_before "$name"; then return; fi
     announce "$name: runs meanwhile, see target/verify-$name.meanwhile.log"
     mkdir -p target
     rm -f "target/.verify-$name.end"

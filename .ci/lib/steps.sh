@@ -2,6 +2,11 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # the options come from ./verify, and the summary from stages.sh
 
 ACCEPTANCE=SanityChecklist,FailureStories,Certificates
+NATIVE_STAGES=(sidecars fleets oracle acceptance)
+# Classes run in alphabetical order. SecurityTableIT would be the last and longest of the sidecars' classes, so it starts with the fleets.
+WHOLE_NODES='%regex[.*/outrider/((damage|deployment|endtoend|fleet|oracle|released)/.*|blackbox/(Discovery|Seed|security/SecurityTable))IT.class]'
+# All classes of a stage may have passed, and one that has failed may be gone.
+NONE_IS_FINE=('-D'{surefire,failsafe}.failIfNoSpecifiedTests=false)
 # The tests with this tag run only in ./verify --long.
 NOT_LONG=-DexcludedGroups=long
 NO_ANALYSIS=-Danalysis=-parameters
@@ -55,25 +60,26 @@ format_beside() { # COMMAND...
     stop_if_failed
 }
 
+check_analysis() { optimised build compiler:compile -Panalysis-apart; }
+
+check_bench() { with_programs "$level" bench/check; }
+
+check_scripts() { with_programs "$level" python3 -B -m unittest discover -s .ci; }
+
 test_scripts() {
-    stage bench with_programs "$level" bench/check
-    stage scripts with_programs "$level" python3 -B -m unittest discover -s .ci
+    stage bench check_bench
+    stage scripts check_scripts
 }
 
 # Does all that only computes, and so keeps both processors busy. No test with a deadline may run meanwhile.
 compile_and_compute() {
     begin released .ci/released
     begin image build_image
-    begin untimed unit_tests -Dgroups=untimed $NOT_LONG -Doutrider.test.processes=1 -Doutrider.test.compiler="$OPTIMISING"
+    begin untimed tests_of untimed
     test_scripts
     stop_if_failed
     local name
     for name in untimed released analysis image; do stage $name await $name; done
-}
-
-# Where the native executable runs the black-box tests, the JVM build gets those that cover what differs.
-test_jvm_beside_native() {
-    test_stage jvm black_box -Dgroups=both $NOT_LONG -Doutrider.test.processes=2
 }
 
 need_graalvm() {
@@ -107,27 +113,49 @@ is_current() { # FILE SOURCE...
     [ -e "$1" ] && [ -z "$(find "${@:2}" pom.xml -newer "$1" -print -quit)" ]
 }
 
+# Runs the tests of a stage of the gate, without the classes that have passed on the same inputs. A later option overrides an earlier one.
 # The tests of single sidecars mostly wait, so six of them run side by side. Two cores carry three fleets of whole nodes, but only one of the
-# oracle's, which read hundreds of routers each second. A fleet that waits for a processor goes on polling, so more at a time cost more in all.
-# Classes run in alphabetical order. SecurityTableIT would be the last and longest of the sidecars' classes, so it starts with the fleets.
-test_native() {
-    local whole_nodes='%regex[.*/outrider/((damage|deployment|endtoend|fleet|oracle|released)/.*|blackbox/(Discovery|Seed|security/SecurityTable))IT.class]'
-    test_on_native sidecars 6 "*IT,!$whole_nodes"
-    test_on_native fleets 3 "$whole_nodes,!OracleIT"
-    test_on_native oracle 1 OracleIT
+# oracle's, which read hundreds of routers each second, or one under load. A fleet that waits for a processor goes on polling, so more at a time
+# cost more in all. Where the native executable runs the black-box tests, the JVM build gets those that cover what differs.
+tests_of() { # STAGE [OPTION...]
+    local processes classes passed tags=("$NOT_LONG") run=(black_box -Doutrider.artefact=native "-Doutrider.test.run=$1")
+    case $1 in
+        untimed) processes=1 classes='*Test' run=(unit_tests "-Doutrider.test.compiler=$OPTIMISING") tags+=(-Dgroups=untimed) ;;
+        unit) processes=7 classes='*Test' run=(unit_tests) tags=("$NOT_LONG,untimed" -Dgroups=slow) ;;
+        jvm) processes=2 classes='*IT' run=(black_box) tags+=(-Dgroups=both) ;;
+        sidecars) processes=6 classes="*IT,!$WHOLE_NODES" ;;
+        fleets) processes=3 classes="$WHOLE_NODES,!OracleIT" ;;
+        oracle) processes=1 classes=OracleIT ;;
+        acceptance) processes=1 classes=$ACCEPTANCE ;;
+    esac
+    passed=$(without_passed_classes "$1")
+    if [ -n "$passed" ]; then run+=("${NONE_IS_FINE[@]}"); fi
+    "${run[@]}" "${tags[@]}" "-Doutrider.test.processes=$processes" '-D'{test,it.test}="$classes$passed" "${@:2}"
 }
 
-test_on_native() { # STAGE PROCESSES CLASSES
-    test_stage "$1" black_box -Doutrider.artefact=native $NOT_LONG -Doutrider.test.run="$1" -Doutrider.test.processes="$2" -Dit.test="$3"
+# Runs stages of the gate in turn, each with the machine to itself.
+test_stages() { # STAGE...
+    local name
+    for name; do
+        if [ "$name" = acceptance ] && [ "$EUID" != 0 ]; then
+            summary+=("acceptance left out: a network of its own needs root")
+        else
+            test_stage "$name" tests_of "$name"
+        fi
+    done
 }
 
-# One fleet under load keeps two cores busy, so nothing runs beside it.
-test_acceptance() {
-    if [ "$EUID" != 0 ]; then
-        summary+=("acceptance left out: a network of its own needs root")
-        return
-    fi
-    test_on_native acceptance 1 $ACCEPTANCE
+# Runs a stage that failed last, or only its failed classes if the log named some.
+repeat_failed() { # STAGE
+    local classes options=() whole=yes
+    classes=$(classes_that_failed_last "$1")
+    case $1 in
+        analysis | bench | scripts) stage "$1" "check_$1" ;;
+        *)
+            if [ -n "$classes" ]; then whole=no options=("-Dtest=$classes" "-Dit.test=$classes" "${NONE_IS_FINE[@]}"); fi
+            test_stage "$1" tests_of "$1" "${options[@]}"
+            ;;
+    esac
 }
 
 # Runs all that NOT_LONG leaves out, and the health checks over the JDK's channels, which serve where Linux's system calls cannot.
