@@ -5,13 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerStateChangeOptions.Order;
 
 /**
- * Gives all clients of a {@code one-at-a-time} or {@code single} service to the copy that has the fleet's turn. If this
+ * Gives all clients of a service that is no pool to the copy that has the fleet's turn.
+ * Without a label, the replicas on that copy's node share them. If this
  * node's checks find that copy down, no other gets them. Pure.
  *
  * <p>Without such a turn, as before the nodes have agreed on a holder, the first backend that can serve gets them. One that
@@ -45,10 +47,20 @@ final class OneAtATimeRule {
                         "stands by while the copy on " + server.backend().node() + " serves")
                 .orElseGet(() -> whyNone(service));
         return servers.stream()
-                .map(server -> chosen.equals(Optional.of(server))
-                        ? serving.map(OneAtATimeRule::serving).orElse(server)
-                        : waiting(service, server, why))
+                .map(server -> isReplica(service, server, serving)
+                        ? server
+                        : chosen.equals(Optional.of(server))
+                                ? serving.map(OneAtATimeRule::serving).orElse(server)
+                                : waiting(service, server, why))
                 .toList();
+    }
+
+    private static boolean isReplica(Service service, ServerPlan server, Optional<ServerPlan> serving) {
+        return service.copyPolicy() == CopyPolicy.ONE_PROJECT
+                && server.admin() == Admin.READY
+                && serving.filter(one ->
+                                one.backend().node().equals(server.backend().node()))
+                        .isPresent();
     }
 
     /** Such a copy serves until its node has passed the turn on, so that a drain refuses no client. */

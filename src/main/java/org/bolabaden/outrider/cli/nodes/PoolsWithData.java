@@ -17,7 +17,7 @@ final class PoolsWithData {
 
     static Stream<Finding> of(ChangedDefault.Node node) {
         List<Container> withData = node.containers().stream()
-                .filter(container -> OutriderLabels.copies(container) == CopyPolicy.OWN_DATA)
+                .filter(container -> OutriderLabels.copies(container) == CopyPolicy.ONE_PROJECT)
                 .toList();
         return withData.stream().flatMap(container -> firstPool(container, node).stream());
     }
@@ -28,20 +28,15 @@ final class PoolsWithData {
                 .filter(name -> name.leadsTo(container))
                 .flatMap(name -> copies(container, name, node).findFirst().stream()
                         .map(copy -> new Finding(
-                                "%s shares its clients between %s on %s, which has %s, and %s. The new version pools no copies with data of their own."
-                                        .formatted(
-                                                name.name(),
-                                                container.place(),
-                                                node.name(),
-                                                container.data().description(),
-                                                copy),
+                                "%s shares its clients between %s on %s, and %s. The new version pools no copies with data of their own."
+                                        .formatted(name.name(), container.place(), node.name(), copy),
                                 FIX)))
                 .findFirst();
     }
 
     private static Stream<String> copies(Container container, SharedName name, ChangedDefault.Node node) {
         Stream<String> here = node.containers().stream()
-                .filter(other -> !other.isOneOff() && !other.data().isSameAs(container.data()))
+                .filter(other -> !other.isOneOff() && !other.project().equals(container.project()))
                 .filter(name::leadsTo)
                 .map(other -> other.place() + " on the same node");
         return Stream.concat(name.pooledWith().stream().map(other -> "the copy on " + other), here);

@@ -21,15 +21,10 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param self the name that this node had
  * @param dead the dead nodes, each with its last sign of life
- * @param pools the hosts that were reported as pools, each with the time of the report
  * @param exposures which nodes and sites are public
  */
-public record OwnersFile(
-        Optional<NodeName> self,
-        Map<NodeName, Instant> dead,
-        Map<String, Instant> pools,
+public record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<NodeName, NodeExposure> exposures) {
 
-        Map<NodeName, NodeExposure> exposures) {
     private static final String NAME = "owners.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "owners");
 
@@ -38,7 +33,7 @@ public record OwnersFile(
     private record Stored(
             Optional<String> node,
             Map<String, Instant> dead,
-            Map<String, Instant> pools,
+
             List<String> formerPools,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NodeExposureJson> exposures)
             implements JsonRecord {
@@ -47,18 +42,16 @@ public record OwnersFile(
             dead.forEach((name, alive) -> deaths.put(new NodeName(name), alive));
             Map<NodeName, NodeExposure> byNode = new TreeMap<>();
             exposures.forEach((name, exposure) -> byNode.put(new NodeName(name), exposure.toExposure()));
-            return new OwnersFile(
-                    node.filter(HostName::isValid).map(NodeName::new), deaths, new TreeMap<>(pools), byNode);
+            return new OwnersFile(node.filter(HostName::isValid).map(NodeName::new), deaths, byNode);
         }
     }
 
     /**
-     * Reads {@code owners.json}; the result is empty if it is missing or broken. Dead nodes are then detected anew, and
-     * {@code route_pooled} events are repeated.
+     * Reads {@code owners.json}; the result is empty if it is missing or broken. Dead nodes are then detected anew.
      */
     public static OwnersFile read(Path stateDirectory) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toOwners)
-                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of(), Map.of()));
+                .orElse(new OwnersFile(Optional.empty(), Map.of(), Map.of()));
     }
 
     /** Writes the file atomically. It is on the disk when this method returns. */
@@ -67,8 +60,6 @@ public record OwnersFile(
         dead.forEach((node, alive) -> deaths.put(node.value(), alive));
         Map<String, NodeExposureJson> byName = new TreeMap<>();
         exposures.forEach((node, exposure) -> byName.put(node.value(), NodeExposureJson.of(exposure)));
-        FILE.write(
-                stateDirectory.resolve(NAME),
-                new Stored(self.map(NodeName::value), deaths, new TreeMap<>(pools), List.of(), byName));
+        FILE.write(stateDirectory.resolve(NAME), new Stored(self.map(NodeName::value), deaths, List.of(), byName));
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 
 /**
  * What must be known of a container to reach it.
@@ -16,7 +15,6 @@ import org.bolabaden.outrider.fleet.holders.OwnData;
  * @param onHost whether it uses the host's network
  * @param unclear the part of its definition that could not be understood, with the remedy
  * @param traefik how it is started, if it is a Traefik
- * @param data what it keeps on its node
  */
 public record Container(
         String name,
@@ -27,8 +25,7 @@ public record Container(
         boolean onHost,
         Optional<String> unclear,
         Optional<TraefikStaticConfigSources> traefik,
-        Health health,
-        OwnData data) {
+        Health health) {
     /** What Docker says of a container that it lists as running. Traefik makes routers only for one that is ready. */
     public enum Health {
         /** The container passes its health check, or has none. */
@@ -53,7 +50,7 @@ public record Container(
             boolean onHost,
             Optional<String> unclear,
             Optional<TraefikStaticConfigSources> traefik) {
-        this(name, place, image, labels, ports, onHost, unclear, traefik, Health.READY, OwnData.NONE);
+        this(name, place, image, labels, ports, onHost, unclear, traefik, Health.READY);
     }
 
     /** Creates a container that is no Traefik. */
@@ -105,11 +102,12 @@ public record Container(
     }
 
     /**
-     * Returns true for a container of {@code docker compose run}, which has the labels of its service and is meant to
-     * end.
+     * Returns true for a container of {@code docker compose run} or of a hook such as {@code pre_start}. It has the
+     * labels of its service and is meant to end.
      */
     public boolean isOneOff() {
-        return label("com.docker.compose.oneoff").orElse("").equalsIgnoreCase("true");
+        return label("com.docker.compose.oneoff").orElse("").equalsIgnoreCase("true")
+                || labels.containsKey("com.docker.compose.hook");
     }
 
     /** Returns its Compose project, or "" outside of one. */

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 
 /** Parses Docker's list of containers. A missing or malformed field affects only its container. Pure. */
 public final class ContainerListParser {
@@ -19,20 +17,17 @@ public final class ContainerListParser {
     private ContainerListParser() {}
 
     /**
-     * Returns the running containers, sorted by name. All their volumes count as local.
+     * Returns the running containers, sorted by name.
      *
      * @throws IOException when the JSON is no list
      */
     public static List<Container> read(JsonNode list) throws IOException {
-        return read(list, new ContainerData(list, DockerVolumes.of(MissingNode.getInstance())));
-    }
 
-    static List<Container> read(JsonNode list, ContainerData data) throws IOException {
         if (!list.isArray()) {
             throw new IOException("Docker's response is not a list of containers");
         }
         List<Container> all = new ArrayList<>();
-        list.valueStream().filter(ContainerState::isRunning).forEach(one -> all.add(container(one, data.of(one))));
+        list.valueStream().filter(ContainerState::isRunning).forEach(one -> all.add(container(one)));
         all.sort(Comparator.comparing(Container::name).thenComparing(Container::place));
         return all;
     }
@@ -42,12 +37,7 @@ public final class ContainerListParser {
         return name.startsWith("/") ? name.substring(1) : name;
     }
 
-    /** Returns a container without its data, which only the whole list tells. */
     static Container container(JsonNode one) {
-        return container(one, OwnData.NONE);
-    }
-
-    static Container container(JsonNode one, OwnData data) {
         Map<String, String> labels = new LinkedHashMap<>();
         one.path("Labels")
                 .properties()
@@ -76,8 +66,7 @@ public final class ContainerListParser {
                 one.path("HostConfig").path("NetworkMode").asText().equals("host"),
                 Optional.empty(),
                 TraefikStaticConfigSources.ofRunning(one),
-                health(one),
-                data);
+                health(one));
     }
 
     /** Before API 1.52 the health is only in the text for people: {@code Up 3 seconds (health: starting)}. */

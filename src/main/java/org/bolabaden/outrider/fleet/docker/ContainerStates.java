@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.fleet.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
@@ -41,8 +39,8 @@ public record ContainerStates(
     /**
      * One container, and what its labels ask for.
      *
-     * @param project its Compose project, or that of an older container with the same data and the same requests
-     * @param singleRules the rules of its routers, if it is {@code single}. Of two routers with one rule a node
+     * @param project its Compose project
+     * @param singleRules the rules of its routers, if it has one holder. Of two routers with one rule a node
      *     shares only one
      */
     public record Requester(
@@ -50,18 +48,13 @@ public record ContainerStates(
             Set<String> requests,
             Set<String> singleRules,
             CopyPolicy copyPolicy,
-            OwnData data,
+
             ContainerState state) {
 
         /** Parsing the labels costs more than the rest of a listing, so a container's last result is used again. */
         static Requester of(Container container, ContainerState state, KeyedMemoizer<String, Requester> last) {
             Requester known = last.of(container.place(), container, () -> of(container, state));
-            return new Requester(
-                    known.project(), known.requests(), known.singleRules(), known.copyPolicy(), known.data(), state);
-        }
-
-        Requester in(String other) {
-            return new Requester(other, requests, singleRules, copyPolicy, data, state);
+            return new Requester(known.project(), known.requests(), known.singleRules(), known.copyPolicy(), state);
         }
 
         static Requester of(Container container, ContainerState state) {
@@ -74,7 +67,6 @@ public record ContainerStates(
                             .filter(rule -> rule.contains("Host("))
                             .collect(Collectors.toSet()),
                     OutriderLabels.copies(container),
-                    container.data(),
                     state);
         }
     }
@@ -90,17 +82,11 @@ public record ContainerStates(
      * @param details gives {@code State} of {@code docker inspect} for an entry, or a missing node
      */
     public static ContainerStates read(JsonNode list, Function<JsonNode, JsonNode> details) {
-        return read(
-                list,
-                new ContainerData(list, DockerVolumes.of(MissingNode.getInstance())),
-                details,
-                _ -> false,
-                new KeyedMemoizer<>());
+        return read(list, details, _ -> false, new KeyedMemoizer<>());
     }
 
     static ContainerStates read(
             JsonNode list,
-            ContainerData data,
             Function<JsonNode, JsonNode> details,
             Predicate<String> stopped,
             KeyedMemoizer<String, Requester> last) {
@@ -110,7 +96,7 @@ public record ContainerStates(
         Set<String> ofOneOffs = new HashSet<>();
         List<Requester> requesters = new ArrayList<>();
         for (JsonNode listed : list) {
-            Container container = ContainerListParser.container(listed, data.of(listed));
+            Container container = ContainerListParser.container(listed);
             if (container.isOneOff()) {
                 OutriderLabels.requests(container).forEach(ofOneOffs::add);
             } else if (!listed.path("State").asText().equals("removing")) {
@@ -150,11 +136,6 @@ public record ContainerStates(
             return ofRequest(requests(place, application).getFirst());
         }
         return deciding(place, application).map(Requester::state);
-    }
-
-    /** Returns the data of the application's container that asks for the place. */
-    public OwnData dataOf(ClaimedPlace place, ApplicationId application) {
-        return deciding(place, application).map(Requester::data).orElse(OwnData.NONE);
     }
 
     /** Of several containers in one state the oldest counts, which had the clients first. */

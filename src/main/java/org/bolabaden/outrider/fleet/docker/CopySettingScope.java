@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -15,31 +14,25 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /**
  * Finds what of Traefik's a container's setting for copies holds for. Pure.
  *
- * <p>A label holds for the container's hosts. Mounts concern only its own routers and services, so that other
- * containers at those hosts keep their copies. A label that overrules the mounts stands there too, and so takes their
- * place at once.
+ * <p>A label holds for the container's hosts. The default concerns only its own routers and services, so that other
+ * containers at those hosts keep their copies.
  */
 final class CopySettingScope {
     private CopySettingScope() {}
 
     /** Returns host names, names of routers whose hosts only Traefik knows, and {@link CopySettingKeys}. */
-    static Set<String> of(Container container, CopyPolicy setting) {
-        if (!setting.isSaid()) {
-            return Set.of();
-        }
+    static Set<String> of(Container container) {
         TraefikConfig labelled = LabelConfigParser.read(container.labels());
         Collection<Router> http = labelled.http().routers().values();
         List<Router> routers = Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
                 .toList();
         List<String> implied = http.isEmpty() ? List.of(OutriderLabels.defaultRouter(container)) : List.of();
         Set<String> keys = new HashSet<>();
-        if (setting != CopyPolicy.OWN_DATA) {
-            routers.stream().flatMap(OutriderLabels::hostsOf).forEach(keys::add);
-            http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> keys.add(router.shortName()));
-            keys.addAll(implied);
-        }
-        boolean hidden = container.label("traefik.enable").orElse("").equalsIgnoreCase("false");
-        if (!container.data().isEmpty() && !hidden && !setting.staysAtHome()) {
+
+        routers.stream().flatMap(OutriderLabels::hostsOf).forEach(keys::add);
+        http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> keys.add(router.shortName()));
+        keys.addAll(implied);
+        if (!container.label("traefik.enable").orElse("").equalsIgnoreCase("false")) {
             Collection<String> services = labelled.http().services().keySet();
             Stream.concat(routers.stream().map(Router::shortName), implied.stream())
                     .forEach(name -> keys.add(CopySettingKeys.ofRouter(name)));

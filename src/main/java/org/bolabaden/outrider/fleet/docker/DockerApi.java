@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Asks Docker for its containers, volumes and events, over its socket and in the API version that Docker offers. No request
+ * Asks Docker for its containers and events, over its socket and in the API version that Docker offers. No request
  * changes anything. Only {@link #inspect} gets a container's environment, and drops it.
  */
 public record DockerApi(Path socket) {
@@ -33,9 +33,8 @@ public record DockerApi(Path socket) {
     private static final int PIECE = 16_384;
     private static final int OK = 200;
     private static final int MAX_FAULT = 300;
-    private static final String EVENT_FILTER = "{\"type\":[\"container\",\"volume\"],"
-            + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\","
-            + "\"create\",\"mount\"]}";
+    private static final String EVENT_FILTER = "{\"type\":[\"container\"],"
+            + "\"event\":[\"start\",\"kill\",\"die\",\"rename\",\"pause\",\"unpause\",\"destroy\",\"prune\",\"health_status\"]}";
 
     /** An action that runs once the event stream is subscribed. */
     interface Step {
@@ -57,8 +56,7 @@ public record DockerApi(Path socket) {
     }
 
     List<Container> containers(String version) throws IOException {
-        JsonNode all = listAll(version);
-        return ContainerListParser.read(all, new ContainerData(all, DockerVolumes.of(volumes(version))));
+        return ContainerListParser.read(list(version));
     }
 
     /**
@@ -67,11 +65,9 @@ public record DockerApi(Path socket) {
      * @throws IOException as {@link #containers()} does
      */
     public List<Container> allContainers() throws IOException {
-        String version = version();
-        JsonNode all = listAll(version);
-        ContainerData data = new ContainerData(all, DockerVolumes.of(volumes(version)));
-        return all.valueStream()
-                .map(one -> ContainerListParser.container(one, data.of(one)))
+        return listAll(version())
+                .valueStream()
+                .map(ContainerListParser::container)
                 .toList();
     }
 
@@ -109,15 +105,6 @@ public record DockerApi(Path socket) {
     /** Returns the container's {@code STOPSIGNAL}; empty if it has none, or cannot be inspected. */
     String stopSignal(String version, String id) {
         return inspect(version, id).at("/Config/StopSignal").asText();
-    }
-
-    /** Returns Docker's list of volumes; a missing node if a proxy before the socket refuses. */
-    JsonNode volumes(String version) {
-        return DockerFilter.at(socket)
-                .flatMap(DockerFilter::volumesSocket)
-                .map(DockerApi::new)
-                .orElse(this)
-                .optional(version + "/volumes");
     }
 
     private JsonNode inspect(String version, String id) {
@@ -165,7 +152,7 @@ public record DockerApi(Path socket) {
     }
 
     /**
-     * Passes Docker's events of containers and volumes to the listener, until Docker ends the connection or is silent for that time.
+     * Passes Docker's events of containers to the listener, until Docker ends the connection or is silent for that time.
      *
      * @param subscribed is run once the subscription stands, so that no later event is missed
      * @throws IOException when Docker does not answer, or the connection breaks

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -23,7 +22,6 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ThreadHeartbeat;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the containers that Docker runs on this node, on a thread of its own. It subscribes to events first and lists
@@ -45,9 +43,9 @@ public final class DockerContainerWatcher implements Stage {
     private final InstantSource clock;
     private final PeriodicWorker worker;
     private volatile Optional<Path> socket = Optional.empty();
-    private volatile Path stateDirectory = Path.of("");
+
     private volatile Optional<LocalPublishedServices> seen = Optional.empty();
-    private volatile List<SecondContainer> second = List.of();
+
     private volatile boolean subscribed;
     private boolean working;
     private final EarlyHealthVerdicts early = new EarlyHealthVerdicts();
@@ -62,7 +60,7 @@ public final class DockerContainerWatcher implements Stage {
     private final StuckContainerDetector stuckDetector = new StuckContainerDetector();
     private final KeyedMemoizer<String, ContainerStates.Requester> askers = new KeyedMemoizer<>();
     private final KeyedMemoizer<String, Set<String>> settingKeys = new KeyedMemoizer<>();
-    private @Nullable DockerVolumeWatcher volumes;
+
     private Map<String, String> vanished = Map.of();
     private ContainerConditions stuck = ContainerConditions.NONE;
     private Map<String, ContainerState> removed = Map.of();
@@ -70,8 +68,7 @@ public final class DockerContainerWatcher implements Stage {
     private ContainerStates states =
             new ContainerStates(Map.of(), RequesterIndex.of(List.of()), Set.of(), List.of(), ContainerActivity.NONE);
     private Instant listedAt = Instant.EPOCH;
-    // A list that was ahead of this event has taken a volume that was made anew for the earlier one.
-    private boolean volumeCame;
+
     private int failures;
 
     /** Docker's list of all containers, as it came and as it was read. */
@@ -112,7 +109,7 @@ public final class DockerContainerWatcher implements Stage {
 
     @Override
     public synchronized void configure(Configuration configured) {
-        stateDirectory = configured.settings().stateDir();
+
         socket = configured.settings().discovery().flatMap(DiscoverySettings::docker);
         if (!working && socket.isPresent()) {
             working = true;
@@ -144,7 +141,7 @@ public final class DockerContainerWatcher implements Stage {
             if (gone instanceof SocketTimeoutException && failures == 0 && !listedAt.isBefore(begun)) {
                 return Duration.ZERO;
             }
-            volumes().lostDocker();
+
             if (++failures == REPORTED_AT) {
                 events.emit(Event.warn("docker_failed")
                         .reason(gone.getMessage()
@@ -165,22 +162,8 @@ public final class DockerContainerWatcher implements Stage {
      */
     public Listing listNow(KeyedMemoizer<String, ContainerStates.Requester> last) throws IOException {
         DockerApi api = api();
-        String version = api.version();
-        JsonNode all = api.listAll(version);
-        ContainerData data = volumes().expectedDataOf(all, () -> api.volumes(version), clock.instant());
-        return new Listing(all, ListedContainer.read(all, data, last));
-    }
-
-    /** Returns the containers whose labels of Outrider's own give them no clients, since a replica has other data. */
-    public List<SecondContainer> second() {
-        return second;
-    }
-
-    private synchronized DockerVolumeWatcher volumes() {
-        if (volumes == null) {
-            volumes = new DockerVolumeWatcher(stateDirectory, events);
-        }
-        return volumes;
+        JsonNode all = api.listAll(api.version());
+        return new Listing(all, ListedContainer.read(all, last));
     }
 
     /**
@@ -214,23 +197,21 @@ public final class DockerContainerWatcher implements Stage {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
         early.correct(all);
-        if (!subscribed) {
-            volumes().subscribed(all);
-        }
+
         transitions.correct(all, now);
-        ContainerData data = volumes().dataOf(all, () -> api.volumes(version), now);
-        running = ContainerListParser.read(all, data);
+
+        running = ContainerListParser.read(all);
         transitions.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
-        states = ContainerStates.read(all, data, exits::of, transitions::wasStopped, askers);
-        second = SecondContainer.atPublishedPorts(ListedContainer.of(all, states));
+        states = ContainerStates.read(all, exits::of, transitions::wasStopped, askers);
+
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
         pruned.listed(all, states.byRequest().keySet(), now);
         vanished = vanishedDetector.listed(all, running, now);
         stuck = stuckDetector.listed(all, now);
         listedAt = now;
-        volumeCame = false;
+
         subscribed = true;
         if (failures >= REPORTED_AT) {
             events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
@@ -242,20 +223,10 @@ public final class DockerContainerWatcher implements Stage {
     private void onEvent(JsonNode event, DockerApi api, String version) throws IOException {
         String action =
                 event.path("Action").asText(event.path("status").asText()).replaceFirst(":.*", "");
-        if (event.path("Type").asText().equals("volume")) {
-            volumes().onEvent(event, () -> api.volumes(version), clock.instant());
-            volumeCame |= action.equals("create");
-            return;
-        }
-        // These are subscribed for the volumes' sake.
-        if (action.equals("create") || action.equals("mount")) {
-            return;
-        }
+
         JsonNode attributes = event.path("Actor").path("Attributes");
         String container = attributes.path("name").asText();
-        if (action.equals("start")) {
-            volumes().started(event.at("/Actor/ID").asText(container));
-        }
+
         if (action.equals("kill")) {
             String id = event.at("/Actor/ID").asText(container);
             String signal = attributes.path("signal").asText();
@@ -291,7 +262,7 @@ public final class DockerContainerWatcher implements Stage {
         };
         // List the containers again only if the event is newer than the last listing, so that forty containers that
         // start at once cause only a few requests to Docker.
-        if (outdated || volumeCame || time(event).isAfter(listedAt)) {
+        if (outdated || time(event).isAfter(listedAt)) {
             list(api, version);
         }
         eventListener.run();
@@ -329,7 +300,6 @@ public final class DockerContainerWatcher implements Stage {
                                 .filter(container -> !transitions.isStopping(container.place(), now)
                                         || OutriderLabels.copies(container).takesTurns())
                                 .toList(),
-                        second.stream().map(one -> one.second().name()).collect(Collectors.toSet()),
                         settingKeys)
                 .with(states.with(transitions.all()).with(activity()));
         seen = Optional.of(next);

@@ -33,15 +33,10 @@ public record DockerFilter(Path directory) {
         return settings.discovery().flatMap(DiscoverySettings::docker).flatMap(DockerFilter::at);
     }
 
-    static Optional<DockerFilter> at(Path socket) {
+    private static Optional<DockerFilter> at(Path socket) {
         return Optional.of(socket.resolveSibling("outrider"))
                 .filter(directory -> Files.isDirectory(directory) && socket.endsWith("docker-filter/docker.sock"))
                 .map(DockerFilter::new);
-    }
-
-    /** Returns the socket at which the filter lists the volumes; empty if it has never run. */
-    Optional<Path> volumesSocket() {
-        return Optional.of(directory.resolve("docker.sock")).filter(Files::exists);
     }
 
     /** Returns the socket to which the filter sends Traefik's requests for the list of containers. */

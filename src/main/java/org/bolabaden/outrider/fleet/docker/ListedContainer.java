@@ -7,25 +7,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.docker.ContainerStates.Requester;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
  * An entry of Docker's list of all containers.
  *
- * @param created in seconds since 1970
  * @param requester what its labels ask for
  */
-public record ListedContainer(String id, long created, boolean runs, Container container, Requester requester) {
+public record ListedContainer(String id, boolean runs, Container container, Requester requester) {
     private static final Set<String> OFF = Set.of("false", "f", "0");
 
-    /** Reads the list without the one-off containers, which never get a client. */
-    static List<ListedContainer> read(JsonNode list, ContainerData data, KeyedMemoizer<String, Requester> last) {
-        return of(list, ContainerStates.read(list, data, _ -> MissingNode.getInstance(), _ -> false, last));
-    }
-
-    /** Joins the list with the states that were read from it. */
-    static List<ListedContainer> of(JsonNode list, ContainerStates states) {
+    /** Reads the list, the oldest first. It leaves out the one-off containers, which never get a client. */
+    static List<ListedContainer> read(JsonNode list, KeyedMemoizer<String, Requester> last) {
+        ContainerStates states = ContainerStates.read(list, _ -> MissingNode.getInstance(), _ -> false, last);
         Map<String, JsonNode> byName =
                 list.valueStream().collect(Collectors.toMap(ContainerListParser::name, one -> one, (one, _) -> one));
         return states.requesters().all().stream()
@@ -37,9 +33,8 @@ public record ListedContainer(String id, long created, boolean runs, Container c
     private static ListedContainer of(JsonNode listed, Requester requester) {
         return new ListedContainer(
                 listed.path("Id").asText(),
-                listed.path("Created").asLong(),
                 ContainerState.isRunning(listed),
-                ContainerListParser.container(listed, requester.data()),
+                ContainerListParser.container(listed),
                 requester);
     }
 
@@ -58,6 +53,12 @@ public record ListedContainer(String id, long created, boolean runs, Container c
         return !isOff("traefik.enable")
                 && !isOff("outrider.enable")
                 && !requester.copyPolicy().staysAtHome();
+    }
+
+    /** Returns true if both belong to one project, or both say {@code pool}. */
+    public boolean sharesWith(ListedContainer other) {
+        return requester.project().equals(other.requester.project())
+                || requester.copyPolicy().stricter(other.requester.copyPolicy()) == CopyPolicy.POOL;
     }
 
     private boolean isOff(String label) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
@@ -20,7 +21,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param published the containers that the other nodes reach at published ports
  * @param notReached the containers that they cannot reach, with the reasons
- * @param routers what labels and mounts say about copies of Traefik's routers, by the keys of {@link CopySettingScope}
+ * @param routers what labels say about copies of Traefik's routers, by the keys of {@link CopySettingScope}
  * @param running all containers that run, with or without such labels
  * @param states what Docker says of the containers, the stopped ones included; empty if only the running ones are known
  */
@@ -104,22 +105,29 @@ public record LocalPublishedServices(
 
     /**
      * Returns the published services, but for those of other projects at a site that its holder's project publishes
-     * too. Peers could not tell them apart.
+     * too. Peers could not tell them apart, so the strictest label counts for all.
      */
     public List<PublishedPortService> publishedFor(Function<ClaimedPlace, Optional<String>> holder) {
-        List<PublishedPortService> all = new ArrayList<>(published);
-        published.stream()
-                .map(PublishedPortService::place)
-                .filter(place -> !place.isPort())
-                .forEach(site -> holder.apply(site).ifPresent(project -> {
-                    List<PublishedPortService> ofProject = OutriderLabels.read(running.stream()
-                                    .filter(one -> one.project().equals(project))
-                                    .toList())
-                            .published();
-                    if (ofProject.stream().anyMatch(one -> one.place().equals(site))) {
-                        all.removeIf(one -> one.place().equals(site) && !ofProject.contains(one));
-                    }
-                }));
+        Map<ClaimedPlace, List<PublishedPortService>> byPlace =
+                published.stream().collect(Collectors.groupingBy(PublishedPortService::place));
+        List<PublishedPortService> all = new ArrayList<>();
+        for (PublishedPortService one : published) {
+            List<PublishedPortService> rivals = byPlace.getOrDefault(one.place(), List.of());
+            if (one.place().isPort() || rivals.size() == 1) {
+                all.add(one);
+            } else if (holder.apply(one.place())
+                    .map(project -> mayServe(one, project))
+                    .orElse(true)) {
+                all.add(one.with(CopyPolicy.strictest(rivals.stream().map(PublishedPortService::copyPolicy))));
+            }
+        }
         return all;
+    }
+
+    private boolean mayServe(PublishedPortService site, String holder) {
+        List<Container> ofHolder =
+                running.stream().filter(one -> one.project().equals(holder)).toList();
+        List<PublishedPortService> own = OutriderLabels.read(ofHolder).published();
+        return own.contains(site) || own.stream().noneMatch(one -> one.place().equals(site.place()));
     }
 }

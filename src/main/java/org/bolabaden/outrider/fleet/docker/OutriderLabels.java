@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -61,31 +62,38 @@ public final class OutriderLabels {
     private OutriderLabels() {}
 
     public static LocalPublishedServices read(List<Container> containers) {
-        return read(containers, Set.of(), new KeyedMemoizer<>());
+        return read(containers, new KeyedMemoizer<>());
     }
 
-    /**
-     * Reads the labels, and parses those for Traefik only of the containers that have changed since the last call.
-     *
-     * @param refused the names of the containers whose ports get no clients
-     */
-    static LocalPublishedServices read(
-            List<Container> containers, Set<String> refused, KeyedMemoizer<String, Set<String>> keys) {
+    /** Reads the labels, and parses those for Traefik only of the containers that have changed since the last call. */
+    static LocalPublishedServices read(List<Container> containers, KeyedMemoizer<String, Set<String>> keys) {
         keys.begin(List.of());
         OutriderLabels labels = new OutriderLabels();
+        List<Set<String>> unlabelled = new ArrayList<>();
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
             CopyPolicy copyPolicy = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
-            keys.of(container.place(), container, () -> CopySettingScope.of(container, copyPolicy))
-                    .forEach(name -> labels.routers.merge(name, copyPolicy, CopyPolicy::stricter));
-            if (!copyPolicy.staysAtHome() && !container.isOneOff() && !refused.contains(container.place())) {
+            Set<String> scope = keys.of(container.place(), container, () -> CopySettingScope.of(container));
+            if (copyPolicy.isSaid()) {
+                scope.forEach(key -> labels.routers.merge(key, copyPolicy, CopyPolicy::stricter));
+            } else {
+                unlabelled.add(scope);
+            }
+            if (!copyPolicy.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
                 container.label(PUBLIC_TCP).ifPresent(value -> labels.tcp(container, PUBLIC_TCP, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
                 container.labels().forEach((label, value) -> labels.nameIfMisspelt(container, label, value));
             }
         }
+        // The default needs a key only beside a label. So a new container leaves the configuration of the others as it
+        // is.
+        unlabelled.removeIf(scope -> scope.stream().noneMatch(labels.routers::containsKey));
+        unlabelled.stream()
+                .flatMap(Set::stream)
+                .filter(CopySettingKeys::isOne)
+                .forEach(key -> labels.routers.merge(key, CopyPolicy.ONE_PROJECT, CopyPolicy::stricter));
         return new LocalPublishedServices(labels.services, labels.notReached, labels.routers, containers);
     }
 
@@ -107,13 +115,8 @@ public final class OutriderLabels {
         return container.label(PUBLIC).filter("true"::equalsIgnoreCase).isPresent();
     }
 
-    /** Returns what the label says of the copies, or else what the mounts do. */
     public static CopyPolicy copies(Container container) {
-        boolean hasData = !container.data().isEmpty() && !container.isOneOff();
-        return container
-                .label(COPIES)
-                .flatMap(CopyPolicy::of)
-                .orElse(hasData ? CopyPolicy.OWN_DATA : CopyPolicy.UNSAID);
+        return container.label(COPIES).flatMap(CopyPolicy::of).orElse(CopyPolicy.ONE_PROJECT);
     }
 
     /** Lists each label that is not understood, and returns true if there is none. */

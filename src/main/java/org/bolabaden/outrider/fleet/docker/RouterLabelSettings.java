@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -13,8 +11,6 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
-import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -50,30 +46,6 @@ public record RouterLabelSettings(Map<String, CopyPolicy> settings, Map<String, 
             }
         });
         return new RouterLabelSettings(all, lately);
-    }
-
-    /** Returns the settings that labels give to hosts. */
-    public RouterLabelSettings ofHosts() {
-        return only(key -> !CopySettingKeys.isOne(key));
-    }
-
-    /**
-     * Returns these and the settings that mounts give to the routers of this Traefik. Only the steps that judge those
-     * routers get them, so that a new container with data does not change the configuration of all others.
-     */
-    public RouterLabelSettings ofHostsAnd(TraefikConfig traefik) {
-        Set<String> keys = Stream.concat(
-                        traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
-                .flatMap(router -> Stream.of(
-                        CopySettingKeys.ofRouter(router.shortName()), CopySettingKeys.ofService(router.service())))
-                .collect(Collectors.toSet());
-        return only(key -> !CopySettingKeys.isOne(key) || keys.contains(key));
-    }
-
-    private RouterLabelSettings only(Predicate<String> key) {
-        Map<String, CopyPolicy> some = new HashMap<>(settings);
-        some.keySet().removeIf(key.negate());
-        return new RouterLabelSettings(some, Map.of());
     }
 
     /** Returns the configuration with these settings and those labels among its rules for discovery. */

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** An application's container on one node. It stays the same when Compose recreates the container. */
 public record ApplicationCopyId(NodeName node, ApplicationId application) {
-    /** Returns true if both have the same data. Volumes belong to a project, whatever its labels call the service. */
+    /** Returns true if both are one project on one node, whatever its labels call the service. */
     boolean covers(ApplicationCopyId other) {
         return node.equals(other.node)
                 && (application.project().equals(Optional.of(""))

@@ -14,8 +14,7 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
         REFUSED,
         /** The container was served while other nodes had another holder, or may have had one. */
         SERVED_TOO,
-        /** The container has an empty or unrelated volume where the holder has had its data. */
-        EMPTY,
+
         /** The container has held the place and is removed, although Traefik still has its router. It is no rival. */
         REMOVED
     }

@@ -36,7 +36,7 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
         }
         boolean holds = holder.id().covers(note.id());
         return switch (note.kind()) {
-            case RUNS, EMPTY -> false;
+            case RUNS -> false;
             case REMOVED ->
                 step.candidates().at(note.place()).anyMatch(own -> note.id().covers(own.id()) && lingers(own));
             case REFUSED -> !holds && !step.candidates().hasLeft(holder, note.id());
@@ -62,7 +62,7 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
         return switch (kind) {
             case RUNS ->
                 !own.place().isPort() && own.id().application().project().isPresent();
-            case EMPTY -> own.exists() && holder.lacksData(own);
+
             case REMOVED -> holder.state() == HolderRecord.State.REMOVED && holder.is(own) && lingers(own);
             case REFUSED ->
                 own.runs()

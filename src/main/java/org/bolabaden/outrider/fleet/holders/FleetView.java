@@ -37,13 +37,14 @@ public record FleetView(
         return reports.overdue() || peers.stream().noneMatch(reports.pending()::contains);
     }
 
-    /** Returns true once all peers have answered, or one that was not away itself, or the time is up. */
+    /** Returns true once most nodes have answered, or one that was not away itself, or the time is up. */
     boolean endsTheWait() {
         boolean informed = peers.stream()
                 .anyMatch(peer ->
                         hears(peer) && report(peer).filter(HolderReport::unsure).isEmpty());
         return reports.overdue()
-                || (hasAskedAll() && (informed || silent().findAny().isEmpty()));
+                || (hasAskedAll()
+                        && (informed || hearsMajority() || silent().findAny().isEmpty()));
     }
 
     boolean isMajority(long nodes) {
@@ -88,6 +89,18 @@ public record FleetView(
     /** A drain that was typed elsewhere may have ended where this node does not hear of it. */
     boolean isDrainedHere(NodeName node) {
         return drained.getOrDefault(node, Set.of()).contains(self);
+    }
+
+    /** Returns true if a peer that answers has reported a record of the place from before its present turn. */
+    boolean hearsOfAnEarlierTurn(HolderRecord holder) {
+        return peers.stream()
+                .filter(this::hears)
+                .flatMap(peer -> report(peer).stream())
+                .flatMap(report -> report.holders().stream())
+                .anyMatch(told -> told.place().equals(holder.place())
+                        && (told.term() == holder.term()
+                                ? told.turn().count() < holder.turn().count()
+                                : told.term() < holder.term()));
     }
 
     Optional<HolderReport> report(NodeName node) {

@@ -26,8 +26,7 @@ public final class HolderAdmission {
      * @param router with its provider
      * @param rule restricted to the host; empty for a TCP router
      */
-    public record Request(
-            ClaimedHost host, String router, String rule, String project, CopyPolicy copyPolicy, OwnData data) {}
+    public record Request(ClaimedHost host, String router, String rule, String project, CopyPolicy copyPolicy) {}
 
     public HolderAdmission(HolderStep step) {
         this.step = step;
@@ -53,7 +52,9 @@ public final class HolderAdmission {
         List<HolderRecord> records = recordsFor(candidate);
         return records.isEmpty()
                 ? request.copyPolicy().isSingle() && awaitsRecords()
-                : records.stream().anyMatch(holder -> withholds(holder, candidate));
+                : records.stream()
+                        .anyMatch(holder ->
+                                withholds(holder, candidate) && !step.stored().passesOn(holder, candidate));
     }
 
     /** Returns true while the peers may know of holders that this node has missed. */
@@ -107,8 +108,6 @@ public final class HolderAdmission {
                         claim.node(), new ApplicationId(request.router(), Optional.of(request.project()))),
                 HolderCandidate.Presence.RUNS,
                 Optional.empty(),
-                request.data(),
-                false,
                 Optional.empty());
     }
 }

@@ -13,8 +13,6 @@ import org.bolabaden.outrider.fleet.ownership.RouteClaim;
  *
  * @param id has the node's present name, and the Compose project that runs the container
  * @param container Docker's name for it, by which its places go together; known only on its own node
- * @param data what it keeps on its node; known only there
- * @param notedEmpty true for another node's container of which that node says that it lacks the holder's data
  * @param ended when it stopped, or its node died
  */
 public record HolderCandidate(
@@ -22,14 +20,17 @@ public record HolderCandidate(
         ApplicationCopyId id,
         Presence presence,
         Optional<String> container,
-        OwnData data,
-        boolean notedEmpty,
+
         Optional<Instant> ended) {
 
-    /** Times only choose the first holder of a place, and order the copies that stand by. */
+    /**
+     * Times only choose the first holder of a place, and order the copies that stand by. The projects behind one claim
+     * are equal, and so stay in the order of their containers' ages.
+     */
     static final Comparator<HolderCandidate> OLDEST_FIRST = Comparator.comparing(
                     (HolderCandidate candidate) -> candidate.claim.since())
-            .thenComparing(candidate -> candidate.id.toString());
+            .thenComparing(HolderCandidate::node)
+            .thenComparing(candidate -> candidate.id.application().name());
 
     /** What the container's node has last said of it. */
     public enum Presence {

@@ -27,7 +27,7 @@ public record HolderCandidates(
         boolean dockerRead,
         boolean traefikRead) {
     /**
-     * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes
+     * Groups the containers by place. A router with one holder is one application whatever its rule says, so it competes
      * at each rule that it has on any node, or has a record for.
      */
     public static Map<ClaimedPlace, List<HolderCandidate>> grouped(
@@ -121,9 +121,9 @@ public record HolderCandidates(
     }
 
     /**
-     * Returns who holds a place that has no record: the oldest container that says {@code single}, or else the oldest copy of a site with data. Without one it is
-     * the choice of the releases without records: the oldest, or one that was started after that one's application had
-     * ended.
+     * Returns who holds a place that has no record: the oldest container that says {@code single}, or else the oldest
+     * copy of a site of which one copy has no label. Otherwise it is the oldest container, or one that was started after
+     * that one's application had ended.
      */
     Optional<HolderCandidate> first(ClaimedPlace place) {
         List<HolderCandidate> existing =
@@ -135,14 +135,16 @@ public record HolderCandidates(
         List<HolderCandidate> copies = at(place)
                 .filter(candidate -> candidate.isOf(oldest.id().application()))
                 .toList();
+        List<HolderCandidate> unlabelled = existing.stream()
+                .filter(one -> !place.isPort() && one.copyPolicy() == CopyPolicy.ONE_PROJECT)
+                .toList();
         return Stream.of(
                         existing.stream().filter(candidate -> candidate.copyPolicy() == CopyPolicy.SINGLE),
                         existing.stream()
-                                .filter(candidate -> !place.isPort()
-                                        && existing.stream()
-                                                .anyMatch(other -> other.copyPolicy() == CopyPolicy.OWN_DATA
-                                                        && candidate.isOf(
-                                                                other.id().application()))),
+                                .filter(candidate -> candidate.lives() || unlabelled.contains(candidate))
+                                .filter(candidate -> unlabelled.stream()
+                                        .anyMatch(other ->
+                                                candidate.isOf(other.id().application()))),
                         existing.stream()
                                 .filter(candidate ->
                                         candidate.lives() && copies.stream().allMatch(candidate::beganAfter)),
@@ -150,5 +152,14 @@ public record HolderCandidates(
                         Stream.of(oldest))
                 .flatMap(some -> some)
                 .findFirst();
+    }
+
+    /** Returns true if an older container of another project runs on the same node. Traefik would mix the two. */
+    boolean comesSecondOnItsNode(HolderCandidate candidate) {
+        return at(candidate.place())
+                .filter(other -> other.runs() && other.node().equals(candidate.node()))
+                .limit(1)
+                .anyMatch(first ->
+                        !first.id().application().hasProjectOf(candidate.id().application()));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -27,8 +28,8 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
     }
 
     private Optional<Cause> refused(HolderCandidate candidate) {
-        if (step.onlyEmptyCopy(holder).equals(Optional.of(candidate))) {
-            return Optional.of(empty(candidate));
+        if (step.candidates().copyPolicy(holder).standsIn() && !holder.place().isPort()) {
+            return Optional.of(step.fleet().filtered() ? secondCopy(candidate) : mixedByTraefik(candidate));
         }
         if (candidates().noneMatch(other -> other.exists() && !step.refuses(holder, other))) {
             return Optional.of(down(candidate));
@@ -45,13 +46,7 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 return Optional.of(secondCopy(candidate));
             }
             // A rival whose router outranks the holder's is closed, and the holder with it.
-            return Optional.of(
-                    holderRuns
-                            ? twoCopies(
-                                    candidate,
-                                    "has the same router rule as " + holder.id() + ", and Traefik may send"
-                                            + " clients to either")
-                            : down(candidate));
+            return Optional.of(holderRuns ? mixedByTraefik(candidate) : down(candidate));
         }
         // Another application at a port has a cause of its own.
         return holder.place().isPort() && !holder.hasCopy(candidate)
@@ -77,16 +72,11 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                                 + " a different rule from that of " + holder.id()));
     }
 
-    private Cause empty(HolderCandidate candidate) {
-        return Cause.ofOutage(
-                CauseKind.SECOND_COPY,
-                name() + " " + candidate.node(),
-                name() + " is down: the container on " + candidate.node() + " lacks its data",
-                text().whyEmpty(),
-                "Start it with the earlier volume. Or restore the data into the new one, or accept it as it is, and run "
-                        + text().forget() + ".",
-                since,
-                List.of(name()));
+    private Cause mixedByTraefik(HolderCandidate candidate) {
+        return twoCopies(
+                candidate,
+                "has the same router rule as " + holder.id()
+                        + ", and that node's own Traefik still sends clients to both");
     }
 
     private Cause down(HolderCandidate candidate) {
@@ -94,7 +84,7 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 name() + " is down: the copy on " + candidate.node() + " is denied traffic",
-                text().description() + text().byMounts(),
+                text().description(),
                 "If " + candidate.id() + " has the data, remove any other copy"
                         + (step.canBeForgotten(holder) ? " and run " + text().forget() : "")
                         + ". If not, remove it and start " + holder.id() + ".",
@@ -107,25 +97,27 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 CauseKind.TWO_COPIES,
                 name(),
                 "two copies of " + name() + " have served clients",
-                candidate.id() + " " + how + text().byMounts(),
+                candidate.id() + " " + how,
                 "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
-                        + ", also run " + text().forget() + ".",
+                        + ", also run " + text().forget()
+                        + ". If they share their data or need none, label every copy outrider.copies=pool.",
                 since,
                 List.of());
     }
 
     private Cause secondCopy(HolderCandidate candidate) {
-        String which = candidate.node().equals(holder.node())
-                ? "Run 'docker compose down' for " + candidate.id() + " if it lacks the data. If you remove "
-                        + holder.id() + " instead,"
-                : "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
-                        + holder.node() + ", or that node is lost,";
+        boolean unseen = !holder.place().isPort()
+                && candidate.id().application().project().isEmpty();
         return Cause.ofConfiguration(
                 CauseKind.SECOND_COPY,
                 name() + " " + candidate.node(),
                 "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
                 text().whyRefused(candidate),
-                which + " also run " + text().forget() + ".",
+                "If " + candidate.id() + " was started by mistake, run 'docker compose down' for it."
+                        + (unseen
+                                ? " Without discovery.docker, set the header " + CopyPolicy.HEADER
+                                        + " in place of the label."
+                                : ""),
                 since);
     }
 

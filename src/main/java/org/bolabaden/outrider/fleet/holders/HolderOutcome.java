@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.fleet.holders;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.ServiceTurn;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -33,6 +35,16 @@ public record HolderOutcome(Map<ClaimedPlace, Decision> byPlace) {
      * @param secondCopy true if it is a copy of the holder's application
      */
     public record Refused(boolean secondCopy, String reason) {}
+
+    /** Returns a copy in which these places have no copy in turn. */
+    HolderOutcome closing(Set<ClaimedPlace> places, String why) {
+        Map<ClaimedPlace, Decision> all = new HashMap<>(byPlace);
+        places.forEach(place -> all.computeIfPresent(
+                place,
+                (_, open) -> new Decision(
+                        open.copyPolicy, open.service, open.refused, Optional.of(ServiceTurn.none(why)), open.order)));
+        return new HolderOutcome(all);
+    }
 
     public Optional<Decision> at(ClaimedPlace place) {
         return Optional.ofNullable(byPlace.get(place));

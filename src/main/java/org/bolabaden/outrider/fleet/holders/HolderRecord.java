@@ -16,13 +16,23 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * with the higher counters is right, so all nodes end with the same one, in whichever order they hear of them.
  * Immutable.
  *
+ * <pre>
+ * state      who is served                  what ends it                               next
+ * UNDECIDED  no container                   the peers answer, or the wait is over      HOLDS
+ * HOLDS      the holder's project           its last container is removed              REMOVED
+ *                                           forget, while it does not run              FORGOTTEN
+ * REMOVED    that project, if it returns    it returns, or one starts that             HOLDS
+ *                                           never ran beside it
+ *                                           forget                                     FORGOTTEN
+ * FORGOTTEN  no container                   exactly one project runs, refused or not   HOLDS
+ * </pre>
+ *
  * @param term counts the holders of the place; 0 for a {@linkplain HolderRules#first guess}, which no other node takes
  *     over
  * @param revision counts the changes within a term
  * @param copyPolicy the word in the holder's labels
  * @param refused the holder's rivals, which do not follow it when it is removed
  * @param names what the holder is called
- * @param data where the holder keeps its data, as far as its node has recorded that
  */
 public record HolderRecord(
         ClaimedPlace place,
@@ -33,15 +43,13 @@ public record HolderRecord(
         State state,
         Set<ApplicationCopyId> refused,
         Names names,
-        OwnData data,
         InTurn turn) {
     private static final Comparator<HolderRecord> BY_TERM = Comparator.comparingLong(HolderRecord::term)
             .thenComparing(holder -> holder.state != State.FORGOTTEN)
             .thenComparing(HolderRecord::node, Comparator.reverseOrder());
     private static final Comparator<HolderRecord> BY_REVISION = Comparator.comparingLong(HolderRecord::revision)
             .thenComparing(HolderRecord::state, Comparator.reverseOrder())
-            .thenComparing(holder ->
-                    holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused() + holder.data);
+            .thenComparing(holder -> holder.id + " " + holder.names + holder.copyPolicy + holder.sortedRefused());
 
     /** How firmly the place is held. */
     public enum State implements LowerCaseEnum {
@@ -80,16 +88,7 @@ public record HolderRecord(
 
     static HolderRecord first(ClaimedPlace place, long term, ApplicationCopyId id, CopyPolicy copyPolicy, State state) {
         return new HolderRecord(
-                place,
-                term,
-                0,
-                id,
-                copyPolicy,
-                state,
-                Set.of(),
-                new Names("", ""),
-                OwnData.NONE,
-                new InTurn(id.node(), 0));
+                place, term, 0, id, copyPolicy, state, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
 
     public NodeName node() {
@@ -126,23 +125,17 @@ public record HolderRecord(
         return state == State.REMOVED || state == State.FORGOTTEN;
     }
 
-    /** A node has one router for a rule, whatever it is called. Its project counts only where the data does. */
+    /** A node has one router for a rule, whatever it is called. Its project counts unless all say that they share. */
     boolean is(HolderCandidate candidate) {
         return candidate.node().equals(node())
                 && (place.isPort()
                         ? candidate.isOf(id.application())
                         : (!copyPolicy.isSingle()
-                                || id.application().hasProjectOf(candidate.id().application())))
-                && !lacksData(candidate);
+                                || id.application().hasProjectOf(candidate.id().application())));
     }
 
-    /** Returns true if the container has an empty or unrelated volume where the holder has had its data. */
-    boolean lacksData(HolderCandidate candidate) {
-        return copyPolicy.isSingle()
-                && candidate.copyPolicy().isSingle()
-                && (candidate.notedEmpty()
-                        || data.missingIn(candidate.data(), candidate.node().equals(node()))
-                                .isPresent());
+    boolean refuses(HolderCandidate candidate) {
+        return refused.stream().anyMatch(one -> one.covers(candidate.id()));
     }
 
     boolean hasRouterOf(HolderCandidate candidate) {
@@ -151,7 +144,7 @@ public record HolderRecord(
 
     /** Returns the same record for another rule of the holder's router. */
     HolderRecord at(ClaimedPlace other) {
-        return new HolderRecord(other, term, revision, id, copyPolicy, state, refused, names, data, turn);
+        return new HolderRecord(other, term, revision, id, copyPolicy, state, refused, names, turn);
     }
 
     /** Returns true for the holder and for its copies. Routers that both have the word may differ in their names. */
@@ -191,7 +184,7 @@ public record HolderRecord(
     }
 
     private HolderRecord with(InTurn next) {
-        return new HolderRecord(place, term, revision, id, copyPolicy, state, refused, names, data, next);
+        return new HolderRecord(place, term, revision, id, copyPolicy, state, refused, names, next);
     }
 
     HolderRecord passingTurnTo(NodeName next) {
@@ -205,32 +198,23 @@ public record HolderRecord(
                 own.copyPolicy(),
                 State.HOLDS,
                 rivals,
-                new Names(name, own.container().orElse(names.container())),
-                own.data().isEmpty() && own.copyPolicy().isSingle()
-                        ? data
-                        : own.data().recorded());
+                new Names(name, own.container().orElse(names.container())));
     }
 
     HolderRecord refusing(Set<ApplicationCopyId> rivals, boolean removed) {
-        return revised(id, copyPolicy, removed ? State.REMOVED : state, rivals, names, data);
+        return revised(id, copyPolicy, removed ? State.REMOVED : state, rivals, names);
     }
 
     private HolderRecord revised(
-            ApplicationCopyId who,
-            CopyPolicy copyPolicy,
-            State next,
-            Set<ApplicationCopyId> others,
-            Names name,
-            OwnData own) {
-        return equals(new HolderRecord(place, term, revision, who, copyPolicy, next, others, name, own, turn))
+            ApplicationCopyId who, CopyPolicy copyPolicy, State next, Set<ApplicationCopyId> others, Names name) {
+        return equals(new HolderRecord(place, term, revision, who, copyPolicy, next, others, name, turn))
                 ? this
-                : new HolderRecord(place, term, revision + 1, who, copyPolicy, next, others, name, own, turn);
+                : new HolderRecord(place, term, revision + 1, who, copyPolicy, next, others, name, turn);
     }
 
     /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
     HolderRecord forgotten() {
-        return new HolderRecord(
-                place, Math.max(term, 1) + 1, 0, id, copyPolicy, State.FORGOTTEN, refused, names, data, turn);
+        return new HolderRecord(place, Math.max(term, 1) + 1, 0, id, copyPolicy, State.FORGOTTEN, refused, names, turn);
     }
 
     /** A holder that was not removed may come back with its old data, and is refused from now on. */
@@ -240,20 +224,11 @@ public record HolderRecord(
                 .filter(one -> !one.covers(next.id()))
                 .collect(Collectors.toSet());
         return new HolderRecord(
-                place,
-                term + 1,
-                0,
-                next.id(),
-                next.copyPolicy(),
-                State.HOLDS,
-                rivals,
-                names,
-                next.data().recorded(),
-                new InTurn(inTurn, 0));
+                place, term + 1, 0, next.id(), next.copyPolicy(), State.HOLDS, rivals, names, new InTurn(inTurn, 0));
     }
 
     HolderRecord inNextTerm() {
-        return new HolderRecord(place, term + 1, 0, id, copyPolicy, state, refused, names, data, turn);
+        return new HolderRecord(place, term + 1, 0, id, copyPolicy, state, refused, names, turn);
     }
 
     /** Returns the same record with other names for its nodes. */
@@ -268,7 +243,6 @@ public record HolderRecord(
                 state,
                 refused.stream().map(one -> one.renamed(name)).collect(Collectors.toSet()),
                 names,
-                data,
                 new InTurn(name.apply(turn.node()), turn.count()));
     }
 }

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
  *
  * <ol>
  *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
- *   <li>A copy that says {@code single} takes the place of a pool, whose record chose no data.
- *   <li>A container that was refused gets the place only by {@code outrider forget}. So does one that has an empty volume
- *       where the holder has had its data.
+ *   <li>A pool's record chose no data. So a copy that says {@code single} takes its place, and one without a label does
+ *       while the pool's holder does not run.
+ *   <li>A container that was refused gets the place only by {@code outrider forget}.
  *   <li>While the node {@linkplain StoredHolders#waits waits} for newer records, no place gets a new holder.
  * </ol>
  *
@@ -73,7 +73,7 @@ record HolderRules(
         return asked
                         || holder.equals(known.get(place))
                         || (early && !candidates.copyPolicy(holder).isSingle())
-                        || (candidates.copyPolicy(holder) == CopyPolicy.OWN_DATA && !stored.mayHaveMissedAHolder())
+                        || (candidates.copyPolicy(holder) == CopyPolicy.ONE_PROJECT && !stored.mayHaveMissedAHolder())
                 ? holder
                 : HolderRecord.first(place, 0, id, first.copyPolicy(), HolderRecord.State.UNDECIDED);
     }
@@ -86,7 +86,7 @@ record HolderRules(
                         .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
                         .filter(other -> !outranks(sibling, other))
                         .filter(other -> other.state() != HolderRecord.State.FORGOTTEN
-                                && (!other.hasEnded() || wasRefused(other, sibling)))
+                                && (!other.hasEnded() || stored.hasRefused(other, sibling)))
                         .filter(other -> (other.hasCopy(sibling) || other.hasSingleProjectOf(sibling))
                                 && candidates.copyPolicy(other).takesTurns()))
                 .map(HolderRecord::node)
@@ -134,8 +134,7 @@ record HolderRules(
         Stream<ApplicationCopyId> present = candidates
                 .at(holder.place())
                 .filter(candidate -> candidate.hasRun() && candidates.isRival(holder, candidate))
-                .filter(candidate -> !outranks(candidate, holder)
-                        && !(holder.lacksData(candidate) && holder.id().covers(candidate.id())))
+                .filter(candidate -> !outranks(candidate, holder))
                 .filter(candidate -> !removed || !candidate.node().equals(holder.node()))
                 .map(HolderCandidate::id);
         Stream<ApplicationCopyId> earlier =
@@ -152,14 +151,15 @@ record HolderRules(
     }
 
     private boolean outranks(HolderCandidate candidate, HolderRecord holder) {
-        return candidate.copyPolicy() == CopyPolicy.SINGLE
-                && holder.hasCopy(candidate)
+        return candidate.copyPolicy().isSingle()
                 && !holder.copyPolicy().takesTurns()
-                && holder.refused().stream().noneMatch(id -> id.covers(candidate.id()))
+                && holder.hasCopy(candidate)
+                && !holder.refuses(candidate)
                 && candidates
                         .at(holder.place())
                         .filter(holder::is)
-                        .noneMatch(own -> own.copyPolicy().takesTurns());
+                        .noneMatch(own -> own.copyPolicy().takesTurns()
+                                || (own.lives() && candidate.copyPolicy() != CopyPolicy.SINGLE));
     }
 
     /** Returns who follows a removed holder: another copy of its pool, or a container that was never refused. */
@@ -167,24 +167,17 @@ record HolderRules(
         return candidates
                 .at(holder.place())
                 .filter(candidate -> holder.hasEnded() && candidate.exists() && !holder.is(candidate))
-                .filter(candidate -> !holder.lacksData(candidate) && !hasUnknownData(holder, candidate))
+                .filter(candidate -> !isUnlisted(holder, candidate))
                 .filter(candidate -> !candidates.isRival(holder, candidate)
                         || (candidate.lives()
-                                && !wasRefused(holder, candidate)
+                                && !stored.hasRefused(holder, candidate)
                                 && !candidates.waitsForACopy(holder, candidate)))
                 .min(Comparator.comparing(candidate -> !holder.hasCopy(candidate)));
     }
 
-    /** Traefik may have a router before Docker has told of its container, and keeps it for a moment after the removal. */
-    private boolean hasUnknownData(HolderRecord holder, HolderCandidate candidate) {
-        return !holder.data().isEmpty()
-                && candidate.node().equals(fleet.self())
-                && removedHere.test(holder.place(), candidate.id());
-    }
-
-    private boolean wasRefused(HolderRecord holder, HolderCandidate candidate) {
-        return holder.refused().stream().anyMatch(id -> id.covers(candidate.id()))
-                || stored.hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), candidate);
+    /** Traefik may have a router before Docker has told of its project, and keeps it for a moment after the removal. */
+    private boolean isUnlisted(HolderRecord holder, HolderCandidate candidate) {
+        return candidate.node().equals(fleet.self()) && removedHere.test(holder.place(), candidate.id());
     }
 
     /**

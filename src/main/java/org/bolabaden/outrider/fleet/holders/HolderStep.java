@@ -151,11 +151,12 @@ public record HolderStep(
     }
 
     /**
-     * Rivals for a host that is not {@code single} are left to the rules for names, which know their access control and priorities. So is another application without data, such as a maintenance page, unless a label says {@code single}.
+     * Rivals for the host of a pool are left to the rules for names, which know their access control and priorities. So
+     * is another application that says {@code pool}, such as a maintenance page, unless a label says {@code single}.
      */
     boolean refuses(HolderRecord holder, HolderCandidate candidate) {
         CopyPolicy copyPolicy = candidates.copyPolicy(holder);
-        if (copyPolicy == CopyPolicy.OWN_DATA && !holder.place().isPort() && !holder.hasCopy(candidate)) {
+        if (copyPolicy == CopyPolicy.ONE_PROJECT && !holder.place().isPort() && !holder.hasCopy(candidate)) {
             return false;
         }
         if (copyPolicy.isSingle()) {
@@ -163,8 +164,13 @@ public record HolderStep(
                     || (!holder.isServed()
                             && (candidate.runs() || candidate.ended().isEmpty()));
         }
-        return holder.place().isPort()
-                && (!holder.hasCopy(candidate) || holder.state() == HolderRecord.State.UNDECIDED);
+        if (holder.place().isPort()) {
+            return !holder.hasCopy(candidate) || holder.state() == HolderRecord.State.UNDECIDED;
+        }
+        return copyPolicy.standsIn()
+                && !holder.place().isByOwnLabel()
+                && candidate.node().equals(fleet.self())
+                && candidates.comesSecondOnItsNode(candidate);
     }
 
     private Optional<ServiceTurn> turn(HolderRecord holder, CopyPolicy copyPolicy) {
@@ -173,9 +179,7 @@ public record HolderStep(
         }
         if (copyPolicy.isSingle()) {
             HolderText text = new HolderText(this, holder);
-            if (onlyEmptyCopy(holder).isPresent()) {
-                return Optional.of(ServiceTurn.none(text.whyEmpty()));
-            }
+
             return Optional.of(
                     holder.isServed()
                             ? new ServiceTurn(
@@ -193,25 +197,13 @@ public record HolderStep(
                         : ServiceTurn.of(holder.turn().node()));
     }
 
-    /** Returns the running container that lacks the holder's data, if it has come in place of the holder. */
-    Optional<HolderCandidate> onlyEmptyCopy(HolderRecord holder) {
-        return candidates
-                .at(holder.place())
-                .filter(candidate -> candidate.lives() && holder.lacksData(candidate))
-                .filter(candidate -> holder.state() == HolderRecord.State.REMOVED
-                        || (holder.state() == HolderRecord.State.HOLDS
-                                && holder.id().covers(candidate.id())))
-                .filter(_ -> candidates.at(holder.place()).noneMatch(other -> other.runs() && holder.is(other)))
-                .findFirst();
-    }
-
     /**
-     * Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old
+     * Returns true while a holder without stand-ins waits for the peers' records. Another node's Traefik refuses its old
      * copy by itself.
      */
     boolean mayBeReplaced(HolderRecord holder) {
         CopyPolicy copyPolicy = candidates.copyPolicy(holder);
-        return (copyPolicy == CopyPolicy.OWN_DATA
+        return (copyPolicy == CopyPolicy.ONE_PROJECT
                         ? stored.mayHaveMissedAHolder()
                         : stored.waits() && copyPolicy.isSingle())
                 && (holder.place().isByOwnLabel() || holder.node().equals(fleet.self()));

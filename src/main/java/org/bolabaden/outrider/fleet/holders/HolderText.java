@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.fleet.holders;
 
-import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
-import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** Describes one holder for the operator. */
 record HolderText(HolderStep step, HolderRecord holder) {
@@ -10,6 +8,8 @@ record HolderText(HolderStep step, HolderRecord holder) {
     static final String WAITS = "this node has just started, and waits for the others to report which copy"
             + " is active, for "
             + StoredHolders.MAX_WAIT.toSeconds() + " s at most";
+
+    private static final String LABEL = "label every copy outrider.copies=pool if they share their data or need none";
 
     /** Returns the name of the service, or of the host. */
     String name() {
@@ -52,55 +52,32 @@ record HolderText(HolderStep step, HolderRecord holder) {
         };
     }
 
-    /** Says why no other copy shares the holder's clients, and how to change that. */
+    /** Says why no other copy shares the holder's clients. */
     String whyAlone() {
-        if (step.candidates().copyPolicy(holder) != CopyPolicy.OWN_DATA) {
-            return "the labels say outrider.copies=single";
-        }
-        return whereTheDataIs() + "; label every copy outrider.copies=pool if they share their data or need none";
+        return step.candidates().copyPolicy(holder) == CopyPolicy.SINGLE
+                ? "the labels say outrider.copies=single"
+                : "the labels do not say outrider.copies=pool or one-at-a-time";
     }
 
-    /** The holder may have no mount, and a copy's mounts are known only on its own node. */
-    private String whereTheDataIs() {
-        if (!holder.data().isEmpty()) {
-            return keeps(holder.node(), holder.data());
-        }
-        return step.candidates()
-                .copiesOf(holder)
-                .filter(copy -> copy.copyPolicy() == CopyPolicy.OWN_DATA)
-                .findFirst()
-                .map(copy -> keeps(copy.node(), copy.data()))
-                .orElseGet(() -> keeps(holder.node(), OwnData.NONE));
-    }
-
-    private static String keeps(NodeName node, OwnData data) {
-        return "the copy on " + node + " keeps its data in " + data.description();
-    }
-
-    String whyEmpty() {
-        return holder.id() + " had its data in " + holder.data().description()
-                + ", and its successor has an empty or another volume there";
-    }
-
+    /** Says in one sentence why the container gets no clients, and how it would get them. */
     String whyRefused(HolderCandidate candidate) {
-        if (step.onlyEmptyCopy(holder).equals(Optional.of(candidate))) {
-            return whyEmpty() + "; " + forget() + " gives it the clients";
-        }
-        if (step.canBeForgotten(holder)) {
-            return description() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
-                    + " moves its traffic to a waiting container" + byMounts();
+        boolean copy = holder.hasCopy(candidate);
+        if (copy
+                && step.candidates().copyPolicy(holder).standsIn()
+                && !holder.place().isPort()) {
+            return "one-at-a-time allows one project on each node: " + LABEL + ", or take one of the two down";
         }
         if (holder.state() != HolderRecord.State.HOLDS) {
-            return description();
+            return description()
+                    + (step.canBeForgotten(holder)
+                            ? "; " + forget() + " moves its traffic to a waiting container"
+                            : "");
         }
-        return description()
-                + (holder.place().isPort() && !holder.hasCopy(candidate)
-                        ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
-                        : ", and " + whyAlone());
-    }
-
-    /** Returns a clause on the mount that has decided; empty if a label has. */
-    String byMounts() {
-        return step.candidates().copyPolicy(holder) == CopyPolicy.OWN_DATA ? "; " + whyAlone() : "";
+        String first = copy || !holder.place().isPort()
+                ? LABEL
+                : "choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT";
+        return step.canBeForgotten(holder)
+                ? description() + ", also while it is down: " + first + ", or run " + forget() + " to move its traffic"
+                : description() + ": " + first + ", or take that one down and run " + forget();
     }
 }

@@ -160,7 +160,7 @@ public record StoredHolders(
         return with(List.copyOf(all.values()));
     }
 
-    /** Returns the Compose project of a {@code single} holder on that node. */
+    /** Returns the Compose project of the holder on that node, unless its copies share. */
     public Optional<String> projectOn(NodeName node, ClaimedPlace place) {
         return Optional.ofNullable(holders.get(place))
                 .filter(holder ->
@@ -170,6 +170,16 @@ public record StoredHolders(
 
     boolean hasNote(CandidateContainerStatus.Kind kind, ClaimedPlace place, HolderCandidate candidate) {
         return notes.stream().anyMatch(note -> note.says(kind, place, candidate));
+    }
+
+    /** Returns true if the container's project has run beside the holder. */
+    boolean hasRefused(HolderRecord holder, HolderCandidate candidate) {
+        return holder.refuses(candidate) || hasNote(CandidateContainerStatus.Kind.REFUSED, holder.place(), candidate);
+    }
+
+    /** Returns true if the container gets the place by starting now. */
+    boolean passesOn(HolderRecord holder, HolderCandidate candidate) {
+        return holder.state() == HolderRecord.State.REMOVED && !waits && !hasRefused(holder, candidate);
     }
 
     /** Returns true if the peers may have newer records. */

@@ -312,15 +312,6 @@ public record RouteClaim(
                 && (lower || (younger && (source() != other.source() || ranksLike(other))));
     }
 
-    /** Returns true if the other is an older application that would keep these requests if both had one access control. */
-    public boolean wouldLoseTo(RouteClaim other) {
-        return OLDEST_FIRST.compare(this, other) > 0
-                && !node.equals(other.node)
-                && !application().equals(other.application())
-                && competesWith(other)
-                && (source() != other.source() || ranksLike(other));
-    }
-
     /** Describes the claim for the user: {@code node1 (router shop@docker)}. */
     public String description() {
         return node + " (" + application() + access.description() + ")";

@@ -22,7 +22,6 @@ import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.routes.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
@@ -46,7 +45,7 @@ public final class DiscoveryRoutingResult {
     private final FleetRoutingInput input;
     private final ConfigWithDiscoveredServices discovered;
     private final ServicesFromOutriderLabels labelled;
-    private final UndeclaredPoolWarnings.Present served;
+
     private final PassthroughRouting passthrough;
     private final AcmeChallengeRelayStatus challenges;
     private final List<RouteClaimOutcome> ownCopies;
@@ -57,7 +56,6 @@ public final class DiscoveryRoutingResult {
             FleetRoutingInput input,
             ConfigWithDiscoveredServices discovered,
             ServicesFromOutriderLabels labelled,
-            UndeclaredPoolWarnings.Present served,
             PassthroughRouting passthrough,
             AcmeChallengeRelayStatus challenges,
             List<RouteClaimOutcome> ownCopies,
@@ -66,7 +64,7 @@ public final class DiscoveryRoutingResult {
         this.input = input;
         this.discovered = discovered;
         this.labelled = labelled;
-        this.served = served;
+
         this.passthrough = passthrough;
         this.challenges = challenges;
         this.ownCopies = ownCopies;
@@ -101,24 +99,13 @@ public final class DiscoveryRoutingResult {
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
     Stream<Event> events(Optional<DiscoveryRoutingResult> before, PreviousRoutingState earlier) {
-        return Stream.concat(
-                routeEvents(before, earlier),
-                previous.holders.reporter().flatMap(now -> now.eventsSince(earlier.holders.stored())));
-    }
-
-    private Stream<Event> routeEvents(Optional<DiscoveryRoutingResult> before, PreviousRoutingState earlier) {
         HostNameLabelConflicts contested =
                 before.map(last -> last.labelled.contests()).orElse(HostNameLabelConflicts.NONE);
-        if (before.filter(last -> last.discovered.equals(discovered)
-                        && last.labelled.pools().equals(labelled.pools())
-                        && last.previous.gone.notes().equals(previous.gone.notes()))
-                .isPresent()) {
-            return labelled.contests().since(contested);
-        }
         return Stream.of(
-                        before.stream().flatMap(last -> discovered.eventsSince(last.discovered)),
-                        earlier.pools.events(served),
-                        labelled.contests().since(contested))
+                        before.filter(last -> !last.discovered.equals(discovered)).stream()
+                                .flatMap(last -> discovered.eventsSince(last.discovered)),
+                        labelled.contests().since(contested),
+                        previous.holders.reporter().flatMap(now -> now.eventsSince(earlier.holders.stored())))
                 .flatMap(Function.identity());
     }
 
@@ -127,7 +114,7 @@ public final class DiscoveryRoutingResult {
         return previous.gone.events().events().stream();
     }
 
-    /** Returns the causes about gone names, owners, pools, taken ports and moved nodes for the overview. */
+    /** Returns the causes about gone names, owners, taken ports and moved nodes for the overview. */
     List<Cause> causes(Instant now) {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
@@ -138,7 +125,6 @@ public final class DiscoveryRoutingResult {
                                 .causes(now),
                         previous.holders.reporter().flatMap(holders -> holders.causes(now)),
                         previous.gone.names().stream().flatMap(gone -> gone.causes(now)),
-                        previous.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
                         NodeMoveDiagnostics.of(previous.moves, now),
                         FleetSizeLimit.of(

@@ -16,7 +16,6 @@ import org.bolabaden.outrider.fleet.docker.DockerFilter;
 import org.bolabaden.outrider.fleet.docker.ListedContainer;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RefusedContainers;
-import org.bolabaden.outrider.fleet.docker.SecondContainer;
 import org.bolabaden.outrider.fleet.holders.HolderAdmission;
 import org.bolabaden.outrider.fleet.routing.services.ContainerAdmission;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -56,7 +55,6 @@ final class DockerFilterUpdater implements AutoCloseable {
     private final PeriodicWorker worker;
     private final ContainerAdmission admission = new ContainerAdmission();
 
-    private volatile List<SecondContainer> second = List.of();
     private volatile Optional<ContainerListServer> server = Optional.empty();
 
     private final Deadline heldUntil = Deadline.after(FOR_THE_PEERS);
@@ -217,11 +215,10 @@ final class DockerFilterUpdater implements AutoCloseable {
                     traefik(decision).orElse(TraefikConfig.EMPTY),
                     docker(decision).map(LocalPublishedServices::running).orElse(List.of()),
                     decision.discovered().orElseThrow().input().configured().registry());
-            ContainerAdmission.Verdict verdict = admission.judge(listed.orElse(List.of()), known, inForce);
-            RefusedContainers next = verdict.refused().withHealthy(sources.docker.healthyEarly());
+            RefusedContainers next =
+                    admission.judge(listed.orElse(List.of()), known).withHealthy(sources.docker.healthyEarly());
             loaded &= next.equals(inForce);
             inForce = next;
-            second = verdict.second();
         });
     }
 
@@ -248,11 +245,6 @@ final class DockerFilterUpdater implements AutoCloseable {
 
     private void report(Throwable bug) {
         events.emit(Event.error("discovery_fault").reason(bug.toString()));
-    }
-
-    /** Returns the hidden containers that the holders do not report. */
-    List<SecondContainer> second() {
-        return second;
     }
 
     private Optional<HolderAdmission> holders(RoutingDecision decision) {

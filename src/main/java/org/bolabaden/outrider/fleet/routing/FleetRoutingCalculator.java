@@ -16,7 +16,6 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikHopRemedies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouteClassifier;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
@@ -34,7 +33,6 @@ import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.ServicesFromOutriderLabels;
 import org.bolabaden.outrider.fleet.routing.services.TurnApplier;
-import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
  * Decides who serves each name. {@link #decide} is pure: nodes with the same input choose the same owners.
@@ -65,10 +63,8 @@ public final class FleetRoutingCalculator {
     private final RoutingStepCache steps;
     private final RouterLabelSettings labels;
     private final Configuration configured;
-    private final Configuration withMounts;
-    private final ConfiguredNodes configuredNodes;
 
-    private record WithMounts(Configuration configured) {}
+    private final ConfiguredNodes configuredNodes;
 
     private FleetRoutingCalculator(FleetRoutingInput input, PreviousRoutingState previous) {
         this.input = input;
@@ -82,14 +78,8 @@ public final class FleetRoutingCalculator {
         this.configured = steps.of(
                 Configuration.class,
                 List.of(input.configured(), labels.settings(), checks),
-                () -> labels.ofHosts().addTo(input.configured(), checks));
-        TraefikConfig traefik =
-                input.own().traefik().map(TraefikPollResult::config).orElse(TraefikConfig.EMPTY);
-        this.withMounts = steps.of(
-                        WithMounts.class,
-                        List.of(input.configured(), labels.settings(), checks, traefik),
-                        () -> new WithMounts(labels.ofHostsAnd(traefik).addTo(input.configured(), checks)))
-                .configured();
+                () -> labels.addTo(input.configured(), checks));
+
         boolean removed = input.peers().removed();
         this.configuredNodes = steps.of(
                 ConfiguredNodes.class,
@@ -122,7 +112,7 @@ public final class FleetRoutingCalculator {
 
     private RoutingDecision decide() {
         ReportedRoutesCollector collector =
-                new ReportedRoutesCollector(input, previous, withMounts, configuredNodes, steps);
+                new ReportedRoutesCollector(input, previous, configured, configuredNodes, steps);
         Optional<PassthroughRouteClassifier> classifier = collector.classifier();
         LocalRouteClaims found = collector.own(classifier);
         FleetRouteClaims before = collector.before();
@@ -146,7 +136,7 @@ public final class FleetRoutingCalculator {
         ConfigWithDiscoveredServices discovered = resolution.discovered(
                 labelled, moves, choices, owners, own.traefik(), new TurnApplier(holderOutcome, nodes));
         PassthroughRouting passthrough = resolution.passthrough(
-                classifier, withMounts.registry().discovery(), ranked.all(), owners, labelled, choices, holderOutcome);
+                classifier, configured.registry().discovery(), ranked.all(), owners, labelled, choices, holderOutcome);
         AcmeChallengeRelayStatus challenges = challenges(choices);
 
         List<PassthroughService> passthroughServices =
@@ -155,14 +145,9 @@ public final class FleetRoutingCalculator {
                 resolution.gone(claims, discovered, owners, labelled, passthroughServices, notes, holderOutcome);
         RoutingDecisionAssembler assembler = new RoutingDecisionAssembler(input, configured, configuredNodes, steps);
         LocalRoutingReport report = assembler.report(own, passthrough, gone.notes(), holders.report(), exposure);
-        UndeclaredPoolWarnings.Present served = steps.of(
-                UndeclaredPoolWarnings.Present.class,
-                List.of(discovered, labelled, gone.notes()),
-                () -> labelled.beside(discovered, gone.notes()));
-        UndeclaredPoolWarnings pools =
-                steps.of(UndeclaredPoolWarnings.class, List.of(served), () -> previous.pools.after(served, now));
-        SavedRouting saved = assembler.saved(
-                holders.stored(), ranked.all(), report, labelled, labels, pools, gone.notes(), exposure);
+
+        SavedRouting saved =
+                assembler.saved(holders.stored(), ranked.all(), report, labelled, labels, gone.notes(), exposure);
         PlannedRouting planned = new PlannedRouting(
                 assembler.names(choices, claims, owners, labelled, passthrough, gone.goneServices()),
                 passthroughServices,
@@ -177,7 +162,6 @@ public final class FleetRoutingCalculator {
                 ranked.all(),
                 moves,
                 labelled.known().ports(),
-                pools,
                 previous.faults.after(assembler.labelFaults(choices), now),
                 Optional.of(discovered),
                 steps.kept(),
@@ -185,7 +169,7 @@ public final class FleetRoutingCalculator {
                 holders,
                 exposure.byNode());
         DiscoveryRoutingResult details = new DiscoveryRoutingResult(
-                input, discovered, labelled, served, passthrough, challenges, gone.own(), saved, next);
+                input, discovered, labelled, passthrough, challenges, gone.own(), saved, next);
         return new RoutingDecision(
                 discovered.running(),
                 planned,

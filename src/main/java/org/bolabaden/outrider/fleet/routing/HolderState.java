@@ -18,6 +18,7 @@ import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.HolderReporter;
 import org.bolabaden.outrider.fleet.holders.HolderStep;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
+import org.bolabaden.outrider.fleet.holders.TurnHandovers;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -32,7 +33,12 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  * @param kept the ids of this node's stopped names that stay among its claims
  */
 record HolderState(
-        StoredHolders stored, Optional<HolderStep> step, HolderOutcome holders, HolderReport report, Set<String> kept) {
+        StoredHolders stored,
+        Optional<HolderStep> step,
+        HolderOutcome holders,
+        HolderReport report,
+        Set<String> kept,
+        TurnHandovers handovers) {
     static HolderState restored(SavedRouting saved, NodeName self) {
         boolean ofEarlierRelease = saved.holders().equals(StoredHolders.UNSAVED)
                 && !(saved.routes().isEmpty() && saved.containers().services().isEmpty());
@@ -43,7 +49,8 @@ record HolderState(
     }
 
     private static HolderState of(StoredHolders stored) {
-        return new HolderState(stored, Optional.empty(), HolderOutcome.NONE, HolderReport.EMPTY, Set.of());
+        return new HolderState(
+                stored, Optional.empty(), HolderOutcome.NONE, HolderReport.EMPTY, Set.of(), TurnHandovers.NONE);
     }
 
     /**
@@ -68,7 +75,7 @@ record HolderState(
                         && collector.registry().service(service.name()).isEmpty())
                 .forEach(service ->
                         names.put(ClaimedPlace.of(service), service.name().value()));
-        return steps.of(
+        HolderState next = steps.of(
                 HolderState.class,
                 List.of(
                         stored,
@@ -80,6 +87,13 @@ record HolderState(
                         input.drains(),
                         read),
                 () -> decided(input, nodes, collector, names));
+        return handovers.areUnderWay() || !next.stored.equals(stored) ? next.handingOver(this, input.now()) : next;
+    }
+
+    private HolderState handingOver(HolderState before, Instant now) {
+        HolderStep decided = step.orElseThrow();
+        TurnHandovers next = before.handovers.after(before.stored, decided, now);
+        return new HolderState(stored, step, next.appliedTo(holders, decided), report, kept, next);
     }
 
     private HolderState decided(
@@ -96,7 +110,12 @@ record HolderState(
         HolderStep next = HolderStep.of(
                 new HolderStep.Before(stored, merged, names), fleet, candidates, input.checked(), collector::isRemoved);
         return new HolderState(
-                next.stored(), Optional.of(next), next.holderOutcome(), next.report(), collector.kept(next));
+                next.stored(),
+                Optional.of(next),
+                next.holderOutcome(),
+                next.report(),
+                collector.kept(next),
+                TurnHandovers.NONE);
     }
 
     static FleetView view(FleetRoutingInput input, ConfiguredNodes nodes) {
@@ -119,7 +138,9 @@ record HolderState(
     }
 
     HolderState with(List<ClaimRank> ranks) {
-        return ranks.equals(stored.ranks()) ? this : new HolderState(stored.with(ranks), step, holders, report, kept);
+        return ranks.equals(stored.ranks())
+                ? this
+                : new HolderState(stored.with(ranks), step, holders, report, kept, handovers);
     }
 
     /** Moves these claims up. That counts, and is told, from the next decision on. */
@@ -132,7 +153,7 @@ record HolderState(
     }
 
     HolderState forgetting(Set<ClaimedPlace> places) {
-        return new HolderState(stored.forgetting(places), step, holders, report, kept);
+        return new HolderState(stored.forgetting(places), step, holders, report, kept, handovers);
     }
 
     Stream<HolderReporter> reporter() {

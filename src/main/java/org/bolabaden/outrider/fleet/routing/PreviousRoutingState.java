@@ -11,7 +11,6 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
 import org.bolabaden.outrider.fleet.gone.GoneService;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
@@ -27,7 +26,6 @@ public final class PreviousRoutingState {
     final ReportedRoutes routes;
     final NodeMoves moves;
     final Set<Integer> ports;
-    final UndeclaredPoolWarnings pools;
 
     final PendingLabelErrors faults;
     final Optional<ConfigWithDiscoveredServices> state;
@@ -42,7 +40,6 @@ public final class PreviousRoutingState {
             ReportedRoutes routes,
             NodeMoves moves,
             Set<Integer> ports,
-            UndeclaredPoolWarnings pools,
             PendingLabelErrors faults,
             Optional<ConfigWithDiscoveredServices> state,
             RoutingStepCache.Kept results,
@@ -54,7 +51,6 @@ public final class PreviousRoutingState {
         this.routes = routes;
         this.moves = moves;
         this.ports = ports;
-        this.pools = pools;
 
         this.faults = faults;
         this.state = state;
@@ -79,7 +75,6 @@ public final class PreviousRoutingState {
                 routes,
                 NodeMoves.NONE,
                 saved.containers().ports(),
-                new UndeclaredPoolWarnings(saved.owners().pools()),
                 PendingLabelErrors.NONE,
                 Optional.empty(),
                 RoutingStepCache.Kept.NONE,
@@ -95,7 +90,7 @@ public final class PreviousRoutingState {
 
     PreviousRoutingState with(RoutingStepCache.Kept kept) {
         return new PreviousRoutingState(
-                labels, own, routes, moves, ports, pools, faults, state, kept, gone, holders, exposures);
+                labels, own, routes, moves, ports, faults, state, kept, gone, holders, exposures);
     }
 
     /** Returns true if {@code outrider forget} has anything to end for this host, service or port. */
@@ -123,7 +118,6 @@ public final class PreviousRoutingState {
                 routes,
                 moves,
                 ports,
-                pools,
                 faults,
                 state,
                 results,

@@ -24,7 +24,6 @@ import org.bolabaden.outrider.fleet.discovery.localroutes.UnloadedTraefikFileDet
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.PeerTraefikUrlValidator;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.RouterLabelSettings;
@@ -94,11 +93,10 @@ record RoutingDecisionAssembler(
             LocalRoutingReport report,
             ServicesFromOutriderLabels labelled,
             RouterLabelSettings labels,
-            UndeclaredPoolWarnings pools,
             GoneNotes gone,
             FleetExposure exposure) {
-        OwnersFile owners = new OwnersFile(
-                Optional.of(nodes.self()), input.connectivity().dead(), pools.reportedAt(), exposure.byNode());
+        OwnersFile owners =
+                new OwnersFile(Optional.of(nodes.self()), input.connectivity().dead(), exposure.byNode());
 
         Map<NodeName, NodeRoutes> routes = new TreeMap<>(reported.routes());
         report.routes().ifPresent(own -> routes.put(nodes.self(), own));

@@ -59,6 +59,7 @@ import org.bolabaden.outrider.support.observe.TimerCoalescer;
 public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration DURING_A_HANDOVER = Duration.ofMillis(100);
     private static final Duration MAX_ITERATION = Duration.ofSeconds(60);
 
     private final Inputs inputs;
@@ -186,6 +187,9 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         handedOn = now;
         // Saving comes last, so that a slow disk does not delay new routes.
         save();
+        if (now.previous().holders.handovers().areUnderWay()) {
+            return DURING_A_HANDOVER;
+        }
         if (sources.areAtRest() && !now.previous().holders.stored().waits()) {
             worker.mayRest();
         }
@@ -350,20 +354,11 @@ public final class RoutingDecisionLoop implements Stage, DiagnosticsProvider {
         RoutingDecision last = routing.get();
         return Stream.of(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
-                        secondContainers(last.running(), now),
                         last.closed().stream().map(closed -> closed.note(now)),
                         last.planned().passthrough().stream()
                                 .flatMap(name -> Stream.concat(name.outOfTurn(now).stream(), name.split(now).stream())))
                 .flatMap(Function.identity())
                 .toList();
-    }
-
-    private Stream<Cause> secondContainers(Configuration running, Instant now) {
-        return Stream.concat(sources.docker.second().stream(), filter.stream().flatMap(one -> one.second().stream()))
-                .filter(one -> one.second().runs())
-                .map(one ->
-                        one.cause(running.registry().nameOf(running.settings().node()), now))
-                .distinct();
     }
 
     @Override

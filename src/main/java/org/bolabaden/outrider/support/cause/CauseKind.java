@@ -82,7 +82,7 @@ public enum CauseKind implements LowerCaseEnum {
     OWNER,
     /** Copies do not share their clients as their labels say. */
     COPIES,
-    /** Containers have newly become a pool. */
+    /** Containers have newly become a pool. Only the history and nodes of 0.8.0 still have it. */
     POOL,
     /** A pattern of hosts is not shared, because services.yaml does not name it. */
     PATTERN,

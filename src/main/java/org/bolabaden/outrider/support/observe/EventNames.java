@@ -168,7 +168,6 @@ public final class EventNames {
             "route_guards_differ",
             "route_lost",
             "route_moved",
-            "route_pooled",
             "route_removed",
             "route_settled",
             "router_held",

@@ -5,11 +5,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How traffic is spread over the copies of a container on several nodes, according to its labels and mounts. Later constants are
- * stricter.
+ * How traffic is spread over the copies of a container on several nodes, according to its labels. Later constants are stricter.
  */
 public enum CopyPolicy {
-    /** The labels do not say how to use the copies, which have no data. They form a pool, and the operator is told so. */
+    /** No container is known behind the router, as with one from Traefik's files. Its copies form a pool. */
     UNSAID,
     /**
      * Each node with a copy serves its clients from that copy while it keeps up. Otherwise all copies share them.
@@ -17,8 +16,8 @@ public enum CopyPolicy {
     POOL,
     /** All nodes send their clients to the same copy, and to the next one while that is down. */
     ONE_AT_A_TIME,
-    /** The labels say nothing, and the container keeps data on its node. That counts as {@link #SINGLE}. */
-    OWN_DATA,
+    /** A container's labels say nothing, so its copies may differ in their data. One project on one node gets the clients. */
+    ONE_PROJECT,
     /** All nodes send their clients to the holder, and no other copy ever stands in. */
     SINGLE,
     /** Other nodes send no requests to this copy. */
@@ -36,9 +35,18 @@ public enum CopyPolicy {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns true if the labels or the mounts say what the copies are. */
+    /** Returns the word for the peers and the state. 0.8.0 refuses second copies by {@code own-data}. */
+    public String reportedWord() {
+        return switch (this) {
+            case UNSAID -> "";
+            case ONE_PROJECT -> "own-data";
+            default -> word();
+        };
+    }
+
+    /** Returns true if a label says what the copies are. */
     public boolean isSaid() {
-        return this != UNSAID;
+        return this != UNSAID && this != ONE_PROJECT;
     }
 
     /** Returns true if all nodes send their clients to the same copy. */
@@ -48,7 +56,7 @@ public enum CopyPolicy {
 
     /** Returns true if every copy but the holder is refused. */
     public boolean isSingle() {
-        return this == SINGLE || this == OWN_DATA;
+        return this == SINGLE || this == ONE_PROJECT;
     }
 
     /** Returns true if the next copy gets the clients while the first cannot serve. */
@@ -78,18 +86,13 @@ public enum CopyPolicy {
         if (word.isEmpty()) {
             return UNSAID;
         }
-        return stored(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
-    }
-
-    /** Reads a word that Outrider has written. Returns empty if it is unknown. */
-    public static Optional<CopyPolicy> stored(String word) {
-        return word.equals(OWN_DATA.word()) ? Optional.of(OWN_DATA) : of(word);
+        return of(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
     }
 
     /** Parses the value of a label. Returns empty if the value is unknown. */
     public static Optional<CopyPolicy> of(String word) {
-        return Stream.of(POOL, ONE_AT_A_TIME, SINGLE, THIS_NODE_ONLY)
-                .filter(one -> one.word().equalsIgnoreCase(word.strip()))
+        return Stream.of(POOL, ONE_AT_A_TIME, ONE_PROJECT, SINGLE, THIS_NODE_ONLY)
+                .filter(one -> one.reportedWord().equalsIgnoreCase(word.strip()))
                 .findFirst();
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.routes;
 import java.util.Locale;
 
 /**
- * The keys under which the {@link CopyPolicy} of a container with data stands for its routers and services in Traefik.
+ * The keys under which the {@link CopyPolicy} of a container stands for its routers and services in Traefik.
  * They are kept beside those of its labels, which are host names.
  */
 public final class CopySettingKeys {

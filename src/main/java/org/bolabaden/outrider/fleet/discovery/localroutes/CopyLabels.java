@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.RouterChainResolver;
@@ -19,18 +20,20 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
  * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
- * One router's label holds for all routers of its hosts, but a container's mounts hold only for its own. Pure.
+ * One router's label holds for all routers of its hosts, but a container without a label has one holder
+ * whatever the other containers of its hosts say. Pure.
  *
  * @param policies the strictest setting of each host that has one
  * @param kept why a host is not shared with other nodes
- * @param withData the routers that lead to a container with data and no label, and their hosts
+ * @param ofContainers the setting of the container behind each router, and the strictest of those for each host
  */
-record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Set<String> withData) {
+record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Map<String, CopyPolicy> ofContainers) {
     static final String KEPT_BY_LABEL =
             "its container has outrider.enable=false or outrider.copies=this-node-only, or a label that Outrider does not understand";
 
     static CopyLabels of(TraefikConfig config, DiscoveryRules rules) {
-        CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>(), new HashSet<>());
+        CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>(), new HashMap<>());
+        Set<String> withHeader = new HashSet<>();
         boolean anySets = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         RouterChainResolver chains = new RouterChainResolver(config);
@@ -38,7 +41,6 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Se
             CopyPolicy labelled = rules.labelled().getOrDefault(router.shortName(), CopyPolicy.UNSAID);
             Set<String> hosts = hosts(router, rules);
             labels.put(hosts, labelled);
-            labels.noteData(router, hosts, rules);
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
@@ -53,10 +55,15 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Se
                         .forEach(chain -> chain.middlewares().stream()
                                 .flatMap(CopyLabels::settingOf)
                                 .reduce((earlier, later) -> later)
-                                .ifPresent(setting -> labels.take(router, hosts, setting)));
+                                .ifPresent(setting -> {
+                                    labels.take(router, hosts, setting);
+                                    withHeader.add(router.service());
+                                }));
             }
         }
-        config.tcp().routers().values().forEach(router -> labels.noteData(router, hosts(router, rules), rules));
+        Stream.concat(config.http().routers().values().stream(), config.tcp().routers().values().stream())
+                .filter(router -> !withHeader.contains(router.service()))
+                .forEach(router -> labels.noteContainer(router, hosts(router, rules), rules.labelled()));
         rules.labelled().forEach((host, labelled) -> {
             labels.put(Set.of(host), labelled);
             // A name is kept by an entry among the rules' names. For a pattern that would keep all names below it too.
@@ -69,25 +76,31 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Se
 
     /** Returns the setting for all connections to the host, as they are passed through. */
     CopyPolicy ofHost(String host) {
-        return of(host, withData.contains(host));
+        return of(host, host);
     }
 
     CopyPolicy ofRouter(Router router, String host) {
-        return of(host, withData.contains(CopySettingKeys.ofRouter(router.shortName())));
+        return of(host, CopySettingKeys.ofRouter(router.shortName()));
     }
 
-    private CopyPolicy of(String host, boolean hasData) {
+    private CopyPolicy of(String host, String key) {
         return policies.getOrDefault(host, CopyPolicy.UNSAID)
-                .stricter(hasData ? CopyPolicy.OWN_DATA : CopyPolicy.UNSAID);
+                .stricter(ofContainers.getOrDefault(key, CopyPolicy.UNSAID));
     }
 
-    private void noteData(Router router, Set<String> hosts, DiscoveryRules rules) {
+    /** Traefik may have a router before Docker has told of its container, so the default goes by the provider. */
+    private void noteContainer(Router router, Set<String> hosts, Map<String, CopyPolicy> labelled) {
         String key = CopySettingKeys.ofRouter(router.shortName());
-        CopyPolicy ofService =
-                rules.labelled().getOrDefault(CopySettingKeys.ofService(router.service()), CopyPolicy.UNSAID);
-        if (rules.labelled().getOrDefault(key, ofService) == CopyPolicy.OWN_DATA) {
-            withData.add(key);
-            withData.addAll(hosts);
+        boolean unlabelled = (router.provider().equals(LabelConfigParser.PROVIDER)
+                        || router.service().endsWith("@" + LabelConfigParser.PROVIDER))
+                && hosts.stream().noneMatch(labelled::containsKey);
+        CopyPolicy ofService = labelled.getOrDefault(
+                CopySettingKeys.ofService(router.service()), unlabelled ? CopyPolicy.ONE_PROJECT : CopyPolicy.UNSAID);
+        CopyPolicy setting = labelled.getOrDefault(key, ofService);
+        // A file's router may share a container that keeps its own hosts to its node.
+        if (!setting.staysAtHome()) {
+            ofContainers.put(key, setting);
+            hosts.forEach(host -> ofContainers.merge(host, setting, CopyPolicy::stricter));
         }
     }
 
@@ -104,14 +117,13 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Se
         } else if (copies.get().staysAtHome()) {
             keep(hosts, label + ": " + CopyPolicy.THIS_NODE_ONLY.word());
         } else {
-            withData.remove(CopySettingKeys.ofRouter(router.shortName()));
-            withData.removeAll(hosts);
+
             put(hosts, copies.get());
         }
     }
 
     private void put(Set<String> hosts, CopyPolicy setting) {
-        if (setting.isSaid() && !setting.staysAtHome()) {
+        if (setting != CopyPolicy.UNSAID && !setting.staysAtHome()) {
             hosts.forEach(host -> policies.merge(host, setting, CopyPolicy::stricter));
         }
     }

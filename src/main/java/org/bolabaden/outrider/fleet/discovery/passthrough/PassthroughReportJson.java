@@ -106,7 +106,7 @@ public record PassthroughReportJson(
         static Notes of(PassthroughRoute route) {
             return new Notes(
                     route.accessControl(),
-                    route.copyPolicy().isSaid() ? route.copyPolicy().word() : "",
+                    route.copyPolicy().reportedWord(),
                     route.paths().equals(MisdirectedRequestMatcher.WHOLE_HOST)
                             ? List.of()
                             : route.paths().stream()

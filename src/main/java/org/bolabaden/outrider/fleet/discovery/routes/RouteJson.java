@@ -136,7 +136,7 @@ public record RouteJson(
 
         static Notes of(NodeRoute route) {
             return new Notes(
-                    route.copyPolicy().isSaid() ? route.copyPolicy().word() : "",
+                    route.copyPolicy().reportedWord(),
                     route.auth() == AuthMiddlewarePresence.LOGIN ? route.auth().word() : "",
                     route.variant(EntryPointScheme.HTTP)
                             .filter(OwnerRouter::beforeRedirect)

@@ -74,7 +74,7 @@ public record FleetWideRoutes(List<FleetWideRoute> routes, List<RejectedHostName
         Map<ClaimedHost, CopyPolicy> copyPolicies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
-                .filter(claim -> claim.copyPolicy() != CopyPolicy.OWN_DATA)
+                .filter(claim -> claim.copyPolicy() != CopyPolicy.ONE_PROJECT)
                 .forEach(claim -> copyPolicies.merge(claim.host(), claim.copyPolicy(), CopyPolicy::stricter));
         return copyPolicies;
     }

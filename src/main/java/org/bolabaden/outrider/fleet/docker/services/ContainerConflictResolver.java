@@ -25,7 +25,6 @@ import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
 import org.bolabaden.outrider.fleet.ownership.RejectedHostNameClaim;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.fleet.ownership.UndeclaredPool;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -164,20 +163,6 @@ public final class ContainerConflictResolver {
             }
         });
         return List.copyOf(all);
-    }
-
-    /** Returns the services whose copies on several nodes share the clients, although no label asks for that. */
-    public List<UndeclaredPool> undeclaredPools() {
-        return named.entrySet().stream()
-                .filter(one ->
-                        one.getValue().runs() && !one.getValue().copyPolicy().isSaid())
-                .map(one -> new UndeclaredPool(
-                        new ServiceName(one.getKey()),
-                        one.getKey(),
-                        one.getValue().nodes(),
-                        UndeclaredPool.Labels.OF_OUTRIDER))
-                .filter(pool -> pool.nodes().size() > 1)
-                .toList();
     }
 
     /** Returns the names of the services that the containers become. */

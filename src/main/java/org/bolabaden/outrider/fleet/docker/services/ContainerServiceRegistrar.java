@@ -45,10 +45,9 @@ public record ContainerServiceRegistrar(
                     .append(name)
                     .append(service.port())
                     .append(service.backends())
-                    .append(service.ownBinds());
-            if (service.copyPolicy().isSaid()) {
-                fingerprint.append(service.copyPolicy());
-            }
+                    .append(service.ownBinds())
+                    .append(service.copyPolicy());
+
             if (service.hasPublicPort()) {
                 fingerprint.append("public");
             }

@@ -37,8 +37,8 @@ public final class PublishedServicesJson {
             service.gone().ifPresent(gone -> one.put("gone", gone.toString()));
             // A release that does not know this key leaves the container out, and so pools no copies that must take
             // turns.
-            if (service.copyPolicy().isSaid()) {
-                one.put("copies", service.copyPolicy().word());
+            if (service.copyPolicy() != CopyPolicy.UNSAID) {
+                one.put("copies", service.copyPolicy().reportedWord());
             }
             if (service.publicPort()) {
                 one.put("public", true);

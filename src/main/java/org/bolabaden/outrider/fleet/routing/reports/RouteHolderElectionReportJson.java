@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,10 +17,8 @@ import org.bolabaden.outrider.fleet.holders.ApplicationCopyId;
 import org.bolabaden.outrider.fleet.holders.ApplicationId;
 import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.fleet.holders.DataMount;
 import org.bolabaden.outrider.fleet.holders.HolderRecord;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.holders.TurnEligibility;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -42,7 +39,7 @@ public record RouteHolderElectionReportJson(
         Optional<Boolean> unsure)
         implements JsonRecord {
     private static final int MAX = 20_000;
-    private static final int MAX_MOUNTS = 100;
+
     private static final int MAX_TEXT = 600;
     // A counter at the end of the range would overflow at its next change.
     private static final long HIGHEST_COUNT = 1L << 52;
@@ -71,23 +68,6 @@ public record RouteHolderElectionReportJson(
         }
     }
 
-    record MountJson(String kind, String source, String path, Optional<String> service, Optional<Instant> madeEmpty)
-            implements SkipIfInvalidRecord {
-        static MountJson of(DataMount mount) {
-            return new MountJson(
-                    mount.kind().word(),
-                    mount.source(),
-                    mount.path(),
-                    Optional.of(mount.service()).filter(name -> !name.isEmpty()),
-                    mount.madeEmpty());
-        }
-
-        Stream<DataMount> read() {
-            return LowerCaseEnum.of(DataMount.Kind.values(), kind).stream()
-                    .map(known -> new DataMount(known, line(source), line(path), line(service.orElse("")), madeEmpty));
-        }
-    }
-
     record HeldPlace(
             PlaceJson place,
             long term,
@@ -98,7 +78,7 @@ public record RouteHolderElectionReportJson(
             List<CopyIdJson> waiting,
             String service,
             String container,
-            Optional<List<MountJson>> data,
+
             String turn,
             long turns)
             implements SkipIfInvalidRecord {
@@ -108,13 +88,11 @@ public record RouteHolderElectionReportJson(
                     one.term(),
                     one.revision(),
                     CopyIdJson.of(one.id()),
-                    one.copyPolicy().isSaid() ? one.copyPolicy().word() : "",
+                    one.copyPolicy().reportedWord(),
                     one.state().word(),
                     one.sortedRefused().stream().map(CopyIdJson::of).toList(),
                     one.names().service(),
                     one.names().container(),
-                    Optional.of(one.data().mounts().stream().map(MountJson::of).toList())
-                            .filter(all -> !all.isEmpty()),
                     one.turn().node().value(),
                     one.turn().count());
         }
@@ -138,12 +116,6 @@ public record RouteHolderElectionReportJson(
                                             .orElse(HolderRecord.State.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
                                     new HolderRecord.Names(line(service), line(container)),
-                                    new OwnData(
-                                            data.orElse(List.of()).stream()
-                                                    .limit(MAX_MOUNTS)
-                                                    .flatMap(MountJson::read)
-                                                    .toList(),
-                                            Set.of()),
                                     new HolderRecord.InTurn(new NodeName(turn), turns)));
         }
     }

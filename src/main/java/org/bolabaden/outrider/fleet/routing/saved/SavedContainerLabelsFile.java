@@ -29,7 +29,7 @@ final class SavedContainerLabelsFile {
             return copies.entrySet().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey,
-                            one -> CopyPolicy.stored(one.getValue()).orElse(CopyPolicy.THIS_NODE_ONLY)));
+                            one -> CopyPolicy.of(one.getValue()).orElse(CopyPolicy.THIS_NODE_ONLY)));
         }
     }
 
@@ -60,7 +60,7 @@ final class SavedContainerLabelsFile {
 
     static void write(Path stateDirectory, Map<String, CopyPolicy> settings) throws IOException {
         Map<String, String> words = new TreeMap<>();
-        settings.forEach((name, setting) -> words.put(name, setting.word()));
+        settings.forEach((name, setting) -> words.put(name, setting.reportedWord()));
         FILE.write(stateDirectory.resolve(NAME), new Stored(words));
     }
 }

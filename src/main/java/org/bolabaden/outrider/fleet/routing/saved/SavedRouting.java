@@ -37,7 +37,7 @@ public record SavedRouting(
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
-            new OwnersFile(Optional.empty(), Map.of(), Map.of(), Map.of()),
+            new OwnersFile(Optional.empty(), Map.of(), Map.of()),
             GoneNotes.EMPTY,
             Map.of(),
             StoredHolders.UNSAVED);

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.routing.services;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ListedContainer;
 import org.bolabaden.outrider.fleet.docker.RefusedContainers;
-import org.bolabaden.outrider.fleet.docker.SecondContainer;
 import org.bolabaden.outrider.fleet.holders.HolderAdmission;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnershipRules;
@@ -28,19 +26,17 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.KeyedMemoizer;
 
 /**
- * Decides how Traefik sees each container of this node. It has no effects, and remembers which containers ran at the last call. Not
- * thread-safe.
+ * Decides how Traefik sees each container of this node. It has no effects. Not thread-safe.
  *
  * <ol>
  *   <li>A container that the holders refuse keeps its routers, with rules that leave out the refused hosts. So it still
  *       has its claims, and serves its other hosts.
  *   <li>Traefik would merge such a container with an admitted one that has the same router or service. Then it is hidden.
- *   <li>A {@link SecondContainer} is hidden too.
+ *   <li>A container that the holders have not judged yet is hidden too, while an older one of another project has its rule.
  * </ol>
  */
 public final class ContainerAdmission {
     private final KeyedMemoizer<String, List<RequestedRouter>> routers = new KeyedMemoizer<>();
-    private Optional<Set<String>> ran = Optional.empty();
 
     /**
      * What a decision of the routing knows.
@@ -51,46 +47,29 @@ public final class ContainerAdmission {
      */
     public record Known(HolderAdmission holders, TraefikConfig traefik, List<Container> running, Registry registry) {}
 
-    /** The containers to keep from Traefik, and those of them that the holders do not report. */
-    public record Verdict(RefusedContainers refused, List<SecondContainer> second) {}
-
-    /**
-     * Judges Docker's list.
-     *
-     * @param before the last verdict, also of an earlier process
-     */
-    public Verdict judge(List<ListedContainer> all, Known known, RefusedContainers before) {
+    /** Judges Docker's list, which has the oldest container first. */
+    public RefusedContainers judge(List<ListedContainer> all, Known known) {
         routers.begin(List.of());
         Judge judge = new Judge(known);
         List<ListedContainer> admitted = new ArrayList<>();
         Map<ListedContainer, Map<String, String>> withheld = new HashMap<>();
+        List<Map.Entry<ListedContainer, Optional<String>>> refused = new ArrayList<>();
         all.stream().filter(ListedContainer::mayClaim).forEach(listed -> {
             Map<String, String> labels = judge.labelsFor(listed);
             if (!labels.isEmpty()) {
                 withheld.put(listed, labels);
+            } else if (listed.isForTraefik() && listed.runs() && judge.comesSecond(listed)) {
+                refused.add(Map.entry(listed, Optional.empty()));
             } else if (listed.isForTraefik()) {
                 admitted.add(listed);
             }
         });
-        List<SecondContainer> second = SecondContainer.among(
-                admitted, Comparator.comparing(before::has).thenComparing(listed -> !hasRun(listed)));
         Set<String> taken = withheld.isEmpty() ? Set.of() : namesOfRunning(admitted);
-        List<Map.Entry<ListedContainer, Optional<String>>> refused = new ArrayList<>();
-        second.forEach(one -> refused.add(Map.entry(one.second(), Optional.empty())));
         withheld.forEach((listed, labels) -> refused.add(Map.entry(
                 listed,
                 Optional.of(json(labels))
                         .filter(_ -> Collections.disjoint(taken, namesOf(listed).toList())))));
-        ran = Optional.of(all.stream()
-                .filter(ListedContainer::runs)
-                .map(ListedContainer::id)
-                .collect(Collectors.toSet()));
-        return new Verdict(RefusedContainers.of(refused), second);
-    }
-
-    /** A container that Traefik serves already keeps its clients, whichever stopped ones Docker has beside it. */
-    private boolean hasRun(ListedContainer listed) {
-        return ran.map(ids -> ids.contains(listed.id())).orElse(listed.runs());
+        return RefusedContainers.of(refused);
     }
 
     private Set<String> namesOfRunning(List<ListedContainer> admitted) {
@@ -126,6 +105,8 @@ public final class ContainerAdmission {
         private final Map<String, Container> running = new HashMap<>();
         private final Map<String, Router> loaded = new HashMap<>();
 
+        private final Map<Map.Entry<ClaimedHost, String>, ListedContainer> firstByRule = new HashMap<>();
+
         Judge(Known known) {
             holders = known.holders();
             ownership = new HostNameOwnershipRules(known.registry(), new AbsentNodes(Map.of(), Map.of()));
@@ -152,6 +133,19 @@ public final class ContainerAdmission {
             return labels;
         }
 
+        /** Notes the rules of a running container, and returns true if it has to wait for the holders' decision. */
+        boolean comesSecond(ListedContainer listed) {
+            List<ListedContainer> firsts = routersOf(listed).stream()
+                    .flatMap(router -> router.byHost().entrySet().stream())
+                    .map(rule -> firstByRule.computeIfAbsent(rule, _ -> listed))
+                    .toList();
+            return firsts.stream().anyMatch(first -> !first.sharesWith(listed) && !isDecided(first, listed));
+        }
+
+        private boolean isDecided(ListedContainer first, ListedContainer second) {
+            return isKnown(second) && routersOf(first).stream().anyMatch(router -> loaded.containsKey(router.key()));
+        }
+
         private RequestedRouter withDefaultRule(RequestedRouter labelled) {
             Router router = loaded.get(labelled.key());
             return router != null && labelled.rule().isEmpty() ? RequestedRouter.of(router) : labelled;
@@ -170,9 +164,7 @@ public final class ContainerAdmission {
 
         private boolean isKnown(ListedContainer listed) {
             Container known = running.get(listed.name());
-            return known != null
-                    && known.labels().equals(listed.container().labels())
-                    && known.data().mounts().equals(listed.container().data().mounts());
+            return known != null && known.labels().equals(listed.container().labels());
         }
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -23,7 +22,6 @@ import org.bolabaden.outrider.fleet.holders.CandidateContainerStatus;
 import org.bolabaden.outrider.fleet.holders.HolderCandidate;
 import org.bolabaden.outrider.fleet.holders.HolderCandidates;
 import org.bolabaden.outrider.fleet.holders.HolderStep;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.holders.StoredHolders;
 import org.bolabaden.outrider.fleet.ownership.AbsentNodes;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
@@ -131,10 +129,10 @@ public record HolderCandidateCollector(
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
         ApplicationCopyId id = new ApplicationCopyId(node, application);
-        Predicate<CandidateContainerStatus.Kind> noted =
-                kind -> own.isEmpty() && notes.stream().anyMatch(one -> one.says(kind, id));
+
         boolean over = note.filter(one -> one.reason() == GoneReason.REMOVED).isPresent()
-                || noted.test(CandidateContainerStatus.Kind.REMOVED)
+                || (own.isEmpty()
+                        && notes.stream().anyMatch(one -> one.says(CandidateContainerStatus.Kind.REMOVED, id)))
                 || (ended.isPresent() && gone.hasForgotten(node, key))
                 || own.filter(states -> states.isOfOneOff(key.requester(), key.host()))
                         .isPresent();
@@ -147,8 +145,6 @@ public record HolderCandidateCollector(
                 id,
                 over ? HolderCandidate.Presence.ENDED : presence,
                 own.flatMap(states -> states.of(claim.place(), application)).map(ContainerState::container),
-                own.map(states -> states.dataOf(claim.place(), application)).orElse(OwnData.NONE),
-                noted.test(CandidateContainerStatus.Kind.EMPTY),
                 ended);
     }
 

@@ -76,13 +76,7 @@ public record HostNameOwners(
                 .distinct()
                 .flatMap(claim -> Stream.ofNullable(lessProtected.get(claim)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        List<RouteClaim> withData = refused.stream()
-                .filter(refusal -> refusal.kind() == RejectedHostNameClaim.Kind.GUARDED)
-                .map(RejectedHostNameClaim::claim)
-                .filter(claim -> claim.runs() && !nodes.isDead(claim.node()))
-                .filter(claim -> claim.copyPolicy().isSingle()
-                        && secondCopy(claim, holders, nodes).isEmpty())
-                .toList();
+
         List<RouteClaim> competing = new ArrayList<>();
         Stream.concat(
                         claims.routes().keySet().stream()
@@ -90,22 +84,13 @@ public record HostNameOwners(
                         claims.all().stream()
                                 .filter(claim -> claim.source() == RouteClaim.Source.OUTRIDER && claim.hasHost()))
                 .filter(claim -> !lessProtected.containsKey(claim))
-                .forEach(claim -> secondCopy(claim, holders, nodes)
-                        .or(() -> behindClosedData(claim, withData, nodes))
-                        .ifPresentOrElse(refused::add, () -> competing.add(claim)));
+                .forEach(claim ->
+                        secondCopy(claim, holders, nodes).ifPresentOrElse(refused::add, () -> competing.add(claim)));
+
         HostNameOwnership decided = rules.of(competing);
         refused.removeIf(refusal -> !refusal.claim().runs());
         refused.addAll(decided.refused());
         return new HostNameOwners(claims.routes(), new HostNameOwnership(decided.served(), refused), waiting(refused));
-    }
-
-    /** A closed copy with data keeps its name from other applications, whose clients would write to other data. */
-    private static Optional<RejectedHostNameClaim> behindClosedData(
-            RouteClaim claim, List<RouteClaim> withData, AbsentNodes nodes) {
-        return withData.stream()
-                .filter(older -> older.host().equals(claim.host()) && claim.wouldLoseTo(older))
-                .findFirst()
-                .map(older -> RejectedHostNameClaim.contested(claim, older, nodes));
     }
 
     private static Map<UnavailablePassthroughCopies.Copy, String> waiting(List<RejectedHostNameClaim> refused) {

@@ -74,8 +74,7 @@ record RequestedRouter(Protocol protocol, String name, String rule, Map<ClaimedH
                         name,
                         host.getValue(),
                         listed.requester().project(),
-                        listed.requester().copyPolicy(),
-                        listed.container().data()));
+                        listed.requester().copyPolicy()));
     }
 
     /** Returns the labels by which this router of the container takes no request for those hosts. */

@@ -8,19 +8,15 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.ConfigWithDiscoveredServices;
-import org.bolabaden.outrider.fleet.discovery.services.UndeclaredPoolWarnings;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices.NotReached;
 import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServiceRegistrar;
 import org.bolabaden.outrider.fleet.docker.services.HostNameLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
-import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.holders.HolderOutcome;
 import org.bolabaden.outrider.fleet.ownership.HostNameOwnership;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
-import org.bolabaden.outrider.fleet.ownership.UndeclaredPool;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
@@ -33,7 +29,6 @@ import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
  * @param withoutPort see {@link ContainerConflictResolver#withoutPort}
  * @param taken the running containers that do not get their port on this node
  * @param names the names of these services
- * @param pools those of them that are pools without a label that says so
  */
 public record ServicesFromOutriderLabels(
         Configuration configured,
@@ -42,8 +37,7 @@ public record ServicesFromOutriderLabels(
         HostNameLabelConflicts contests,
         Map<String, String> withoutPort,
         List<TcpLabelConflict> taken,
-        Set<String> names,
-        List<UndeclaredPool> pools) {
+        Set<String> names) {
 
     public static ServicesFromOutriderLabels of(
             Configuration configured,
@@ -71,8 +65,7 @@ public record ServicesFromOutriderLabels(
                 HostNameLabelConflicts.of(conflicts.contested()),
                 conflicts.withoutPort(),
                 conflicts.takenPorts(known.ports()),
-                conflicts.names(),
-                conflicts.undeclaredPools());
+                conflicts.names());
     }
 
     public Optional<String> whyNotAtItsPort(RouteClaim claim) {
@@ -80,12 +73,6 @@ public record ServicesFromOutriderLabels(
             return Optional.of(SavedContainersFile.PORT_TAKEN);
         }
         return Optional.ofNullable(withoutPort.get(claim.node() + " " + claim.id()));
-    }
-
-    /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public UndeclaredPoolWarnings.Present beside(ConfigWithDiscoveredServices discovered, GoneNotes gone) {
-        return UndeclaredPoolWarnings.Present.of(
-                discovered.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 
     public boolean hasService(String host) {
