@@ -27,7 +27,6 @@
 #   --dry-run           only say what would be done
 #   --check             only check the host
 #   --downgrade         go on if the node has a newer version than these scripts
-#   --clients-ready     go on if other programs use a port that gets a token or a password
 #   --no-input          ask nothing: what is not known is an error
 #   --no-start          make and check everything, start nothing
 #   --root DIR          make it all below DIR and start nothing: to look at it, or for an image of a host
@@ -61,7 +60,6 @@ while [ $# -gt 0 ]; do
         --public) take_option --set PUBLIC=yes ;;
         --private) take_option --set PUBLIC=no ;;
         --downgrade) DOWNGRADE=yes ;;
-        --clients-ready) CLIENTS_READY=yes ;;
         --no-input) INPUT=no ;;
         --no-start) START=no ;;
         --root)

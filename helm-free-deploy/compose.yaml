@@ -227,8 +227,6 @@ services:
     read_only: true
     user: "99:99"
     command: ["haproxy", "-W", "-db", "-f", "/etc/haproxy/haproxy.cfg"]
-    # The Loki of an earlier release holds this port until it is replaced.
-    depends_on: [loki]
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/loki", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
     healthcheck:

@@ -10,10 +10,7 @@
 #   --dry-run           only say what would be done
 #   --for DURATION      the drain ends by itself after this time (30m), should this script not come to its end
 #   --anyway            do not ask if a node cannot be drained and the upgrade stops a container that serves, such as the only Redis
-#   --clients-ready     go on if other programs use a port that gets a token or a password, such as your own Prometheus
 #   --downgrade         go on if a node has a newer version than these scripts
-#   --public NODE       the node's sites are meant for the internet, although it has no public address; may be repeated
-#   --private NODE      they are not, so public nodes give them only to private clients; may be repeated
 #   --image NAME        the published image of the new version, for a node that does not build its own
 #   --executable FILE   the new version's native executable from another machine, so that nothing is compiled here
 #   --build KIND        how the new version is built; see bootstrap.sh --help
@@ -30,7 +27,7 @@ for part in messages settings files merge secrets node containers defaults redis
 done
 export BOLABADEN_ETC=${BOLABADEN_ETC:-$(installed_etc)}
 ENV_FILE=$BOLABADEN_ETC/node.env
-DRY=no DURATION=30m ANYWAY=no FLEET=no ONLY_IMAGES=no ONLY_TOKENS=no
+DRY=no DURATION=30m ANYWAY=no FLEET=no ONLY_IMAGES=no
 # These scripts check before the drain, so bootstrap.sh need not.
 export UPGRADE_CHECKS_DEFAULTS=yes
 
@@ -43,7 +40,7 @@ hand_over() { # DIRECTORY ARGUMENT...
 }
 
 # The options as they were given, and those of them that bootstrap.sh needs.
-OPTIONS=() OF_BOOTSTRAP=() WORDS=()
+OPTIONS=() OF_BOOTSTRAP=()
 while [ $# -gt 0 ]; do
     case $1 in
         --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" && continue ;;
@@ -51,19 +48,11 @@ while [ $# -gt 0 ]; do
         --dry-run) DRY=yes ;;
         # The step of --fleet that gets a node's images while no node has changed.
         --only-images) ONLY_IMAGES=yes ;;
-        # The step of --fleet that prepares a node's Prometheus and Alloy.
-        --only-tokens) ONLY_TOKENS=yes ;;
-        --clients-ready) CLIENTS_READY=yes ;;
         --anyway) ANYWAY=yes ;;
         --downgrade) DOWNGRADE=yes OF_BOOTSTRAP+=("$1") ;;
         --image | --build)
             take_option "${@:1:2}"
             OF_BOOTSTRAP+=("$1" "$2") OPTIONS+=("$1")
-            shift
-            ;;
-        --public | --private)
-            [ $# -ge 2 ] || die "$1 wants the name of a node"
-            WORDS+=("$1" "${2,,}") OPTIONS+=("$1")
             shift
             ;;
         --executable)
@@ -91,14 +80,11 @@ done
 [ $DRY = yes ] || [ "$(id -u)" -eq 0 ] || die "must run as root, or be given --dry-run"
 settle "$ENV_FILE" no
 NODE=${SETTINGS[NODE]}
-take_public_and_private "${WORDS[@]}"
 
 if [ $FLEET = yes ]; then
     begin_work
     lock_fleet
     upgrade_fleet "${OPTIONS[@]}"
-elif [ $ONLY_TOKENS = yes ]; then
-    give_observers_tokens
 else
     trap 'exit 130' INT TERM
     upgrade_this_node "${OF_BOOTSTRAP[@]}"

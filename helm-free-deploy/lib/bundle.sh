@@ -58,15 +58,7 @@ refuse_downgrade() { # NODE ITS VERSION NEW VERSION
 }
 
 # The oldest release from which these scripts upgrade a node.
-UPGRADES_FROM=0.7.0
-
-# Runs on any node. Prints the version of its own scripts. A node up to 0.2.0 has none, and no compose.hosts.yaml either.
-installed_version() { # BOLABADEN_ETC DIRECTORY OF THE SCRIPTS
-    if [ ! -e "$2/compose.yaml" ] && [ ! -e "$1/compose.hosts.yaml" ] && grep -qs 'made by bootstrap\.sh' "$1/traefik/traefik.yml"; then
-        echo 0.2.0
-    fi
-    version_of "$2"
-}
+UPGRADES_FROM=0.8.0
 
 refuse_outdated() { # NODE ITS VERSION
     if is_older "$2" $UPGRADES_FROM; then
@@ -77,7 +69,7 @@ refuse_outdated() { # NODE ITS VERSION
 # restore.sh sets RESTORES_BACKUP, because it takes a backup of any release, whatever scripts the host still has.
 check_version() {
     local version
-    version=$(installed_version "$ROOT${SETTINGS[BOLABADEN_ETC]}" "$ROOT$BUNDLE")
+    version=$(version_of "$ROOT$BUNDLE")
     if [ "${RESTORES_BACKUP:-no}" = no ]; then refuse_outdated "${SETTINGS[NODE]}" "$version"; fi
     refuse_downgrade "${SETTINGS[NODE]}" "$version" "$(version_of "$HERE")"
 }

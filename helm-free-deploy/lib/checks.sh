@@ -86,8 +86,7 @@ wanted_ports() {
     if is_beside; then echo "outrider-haproxy 127.0.0.1:8404 *:9444 outrider $address:9180"; fi
     if has_profile redis; then echo "redis $address:6380 sentinel $address:26379"; fi
     if has_profile observability; then echo "prometheus 127.0.0.1:9090 loki 127.0.0.1:3100 grafana 127.0.0.1:3000"; fi
-    # The Loki of an earlier release holds the gate's port until it is replaced.
-    if shares_loki && ! running_here loki; then echo "loki-gate $address:3100"; fi
+    if shares_loki; then echo "loki-gate $address:3100"; fi
     if ships_logs; then echo "alloy 127.0.0.1:12345"; fi
 }
 

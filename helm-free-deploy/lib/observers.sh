@@ -60,12 +60,3 @@ make_observer_files() {
     done
     for file in "$HERE"/grafana/*.json; do put 0644 0:0 "$etc/grafana/dashboards/${file##*/}" <"$file"; done
 }
-
-# An earlier release's Prometheus and Alloy need the tokens as soon as any other node is upgraded. Nodes of that release ignore them.
-give_observers_tokens() {
-    WRITE=yes make_prometheus_files
-    WRITE=yes make_alloy_file <"${SETTINGS[BOLABADEN_ETC]}/alloy/outrider.alloy"
-    look
-    if running_here prometheus; then docker exec "$(container_of prometheus)" sh -c 'kill -HUP 1'; fi
-    if running_here alloy; then docker restart "$(container_of alloy)" >/dev/null; fi
-}

@@ -7,21 +7,6 @@ run() { # SAID COMMAND...
     if [ "$DRY" = no ]; then "${@:2}"; fi
 }
 
-take_public_and_private() { # --public NODE OR --private NODE...
-    local name
-    while [ $# -gt 0 ]; do
-        name=$(tr ' ' '\n' <<<"${SETTINGS[NODES],,}" | awk -F= -v name="$2" '$1 == name || index($1, name ".") == 1 { print $1; exit }')
-        [ -n "$name" ] || die "$1: the fleet has no node '$2', but: ${SETTINGS[NODES]}"
-        # shellcheck disable=SC2004 # defaults.sh declares the array as associative
-        if [ "$1" = --public ]; then SAID_PUBLIC[$name]=yes; else SAID_PUBLIC[$name]=no; fi
-        shift 2
-    done
-    if [ -n "${SAID_PUBLIC[${NODE,,}]:-}" ]; then
-        SETTINGS[PUBLIC]=${SAID_PUBLIC[${NODE,,}]}
-        OF_BOOTSTRAP+=(--set "PUBLIC=${SETTINGS[PUBLIC]}")
-    fi
-}
-
 # What this run has drained; empty otherwise.
 DRAINED=''
 report_drain() {

@@ -15,13 +15,10 @@ describe_host() { # ADDRESS OF A NODE, FORMAT OF A BUILD, DIRECTORY OF THE SCRIP
     echo "address=$(ip -o route get "$1" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')"
     if [ -s "$etc/secrets/peers_token" ]; then echo "token=$(head -n 1 "$etc/secrets/peers_token" | tr -d '\n' | sha256sum)"; fi
     if [ -e "$etc/node.env" ]; then echo installed=yes; else echo installed=no; fi
-    if [ -e "$etc/prometheus/status_token" ]; then echo observers=ready; fi
-    if [ ! -e "$etc/address-guard.nft" ] && ! grep -qs '^ *ADDRESS_GUARD=' "$etc/node.env"; then echo guard=older; fi
-    sed -En 's/^ *(NODE|NODE_ADDRESS|PROFILES|OUTRIDER_BUILD|OUTRIDER_IMAGE|PUBLIC_ADDRESS)="?([^"\r]*)"?.*/\1=\2/p' "$etc/node.env" 2>/dev/null || true
+    sed -En 's/^ *(NODE|NODE_ADDRESS|PROFILES|OUTRIDER_BUILD|OUTRIDER_IMAGE)="?([^"\r]*)"?.*/\1=\2/p' "$etc/node.env" 2>/dev/null || true
     echo "ipv4=$(ipv4_addresses)"
-    if grep -qsE '^(public: *true|dns:)' "$etc/watcher.yaml" && ! grep -qE '^public: *false' "$etc/watcher.yaml"; then echo public=yes; fi
     echo "build=$(docker inspect -f "$2" bolabaden-outrider-1 2>/dev/null)"
-    echo "version=$(installed_version "$etc" "$3")"
+    echo "version=$(version_of "$3")"
 }
 
 # What `describe_host` has said on the host that was last met.

@@ -9,9 +9,7 @@ upgrade_there() { # TARGET [OPTION]
         options+=(--build "${SETTINGS[OUTRIDER_BUILD]}")
     fi
     if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
-    if [ "${CLIENTS_READY:-no}" = yes ]; then options+=(--clients-ready); fi
     if [ "$DOWNGRADE" = yes ]; then options+=(--downgrade); fi
-    if [ "${FLEET:-no}" = yes ]; then options+=("${WORDS[@]}"); fi
     on "$1" bash "$INCOMING/helm-free-deploy/upgrade.sh" "${options[@]}" </dev/null
 }
 
@@ -56,7 +54,6 @@ survey_fleet() {
     check_version
     say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) bring these nodes to $(spell_version "$new"), in this order:"
     step "$NODE, which has $(spell_version "$(version_of "$BUNDLE")")"
-    if [ "${SETTINGS[PUBLIC]}" = yes ] || { [ -z "${SETTINGS[PUBLIC]}" ] && watcher_has '^(public: *true|dns:)'; }; then SEEN_PUBLIC+=$NODE,; fi
     for member in $(members_but "$NODE"); do
         if ! reach "$member"; then
             warn "ssh cannot connect to ${member%%=*}, which is left out: $(why_no_connection)"
@@ -64,16 +61,10 @@ survey_fleet() {
         fi
         meet_host "$(target_of "$member")"
         check_identity "$member"
-        note_if_public "${member%%=*}"
         refuse_outdated "${member%%=*}" "${HOST[version]}"
         step "${member%%=*}, which has $(spell_version "${HOST[version]}")"
         refuse_downgrade "${member%%=*}" "${HOST[version]}" "$new"
     done
-}
-
-# The peers know a node's interfaces, but not its files.
-note_if_public() { # NAME
-    if [ -z "${SAID_PUBLIC[$1]:-}" ] && { [ -n "${HOST[public]:-}" ] || any_is_public "${HOST[PUBLIC_ADDRESS]:-}"; }; then SEEN_PUBLIC+=$1,; fi
 }
 
 check_identity() { # NAME=ADDRESS
@@ -95,11 +86,10 @@ give_new_image() { # NAME TARGET
 }
 
 note_affected_there() { # NAME=ADDRESS
-    local name=${1%%=*} target present said
+    local name=${1%%=*} target present
     target=$(target_of "$1")
     meet_host "$target"
     if [ -z "${HOST[build]}" ]; then return; fi
-    note_clients call_on "$target" clients_without_login "$name" "${1#*=}" "$MEMBERS"
     present=$(call_on "$target" present_defaults </dev/null)
     if ! lacks_defaults "$present"; then return; fi
     if [ "$DRY" = no ]; then
@@ -107,8 +97,7 @@ note_affected_there() { # NAME=ADDRESS
     elif ! has_same_image "$target"; then
         say_unchecked "$name" && return
     fi
-    said=${SAID_PUBLIC[$name]:-$(if any_is_public "${HOST[PUBLIC_ADDRESS]:-}"; then echo yes; fi)}
-    note_affected "$name" call_on "$target" affected_services "$(own_image)" "$present" "$(public_members)" "$said" </dev/null
+    note_affected "$name" call_on "$target" affected_services "$(own_image)" "$present" </dev/null
 }
 
 # Asks all nodes before the first one changes, so that the owner gets one list and never a fleet of two versions.
@@ -127,31 +116,6 @@ check_fleet_defaults() { # OPTION OF upgrade.sh...
     refuse_affected
 }
 
-# Runs on any node. `outrider node add` of an earlier release wrote its fleet's lack of the firewall rules into the new node's node.env.
-forget_guard_setting() { sed -i --follow-symlinks '/^ADDRESS_GUARD="no"$/d' "$(installed_etc)/node.env"; }
-
-# Gives the nodes what they need before the first one is upgraded. Their present release is not affected by it.
-prepare_fleet() {
-    local member target older=no others=()
-    if [ ! -e "$(guard_file)" ] && [ "${SETTINGS[ADDRESS_GUARD]}" = yes ]; then older=yes; fi
-    for member in $(members_but "$NODE"); do
-        if ! is_reached "$member"; then continue; fi
-        target=$(target_of "$member")
-        others+=("$target")
-        meet_host "$target"
-        if [ "${HOST[guard]:-}" = older ]; then older=yes; fi
-        if [[ ${HOST[PROFILES]:-} =~ observability|logs && -z ${HOST[observers]:-} ]]; then
-            bring_version "$target" ''
-            on "$target" bash "$INCOMING/helm-free-deploy/upgrade.sh" --only-tokens </dev/null 2>&1 | said_by "${member%%=*}" ||
-                step_failed "${member%%=*} does not take the tokens for Prometheus and Alloy, and no node is upgraded"
-            remove_incoming "$target"
-        fi
-    done
-    if [ $older = no ]; then return; fi
-    for target in "${others[@]}"; do call_on "$target" forget_guard_setting </dev/null; done
-    forget_guard_setting
-}
-
 upgrade_fleet() { # OPTION OF upgrade.sh...
     local member well=no
     MEMBERS=${SETTINGS[NODES],,} NODE=${NODE,,}
@@ -159,10 +123,7 @@ upgrade_fleet() { # OPTION OF upgrade.sh...
     survey_fleet
     if is_well; then well=yes; fi
     check_fleet_defaults "$@"
-    # A client that connects from now on must not leave a fleet of two versions.
-    CLIENTS_READY=yes
-    if [ "$DRY" = no ]; then prepare_fleet; fi
-    bash "$HERE/upgrade.sh" "$@" --clients-ready 8>&- 9<&-
+    bash "$HERE/upgrade.sh" "$@" 8>&- 9<&-
     if [ "$DRY" = yes ]; then return; fi
     await_recovery "$NODE" $well
     for member in $(members_but "$NODE"); do
@@ -172,6 +133,5 @@ upgrade_fleet() { # OPTION OF upgrade.sh...
         is_reached "$member" || fail "${member%%=*} is not upgraded" "see that 'sudo ssh root@${member#*=} true' works, then: sudo outrider upgrade"
     done
     [ "$FAILED" -eq 0 ] || exit 1
-    if has_profile redis; then must "the Sentinels do not all take Redis' password" protect_sentinels; fi
     say "all nodes have $(spell_version "$(version_of "$HERE")"): $(words "$(members_but | sed 's/=.*//')")"
 }

@@ -5,19 +5,16 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
-import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.running.RegistrySource;
 import org.bolabaden.outrider.config.registry.running.RunningConfiguration;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.ClockJumpTracker;
 import org.bolabaden.outrider.health.drain.DrainManager;
@@ -28,40 +25,20 @@ import org.bolabaden.outrider.plan.Routing;
 
 /** Makes the stages that hold the configuration: the user's files, the backends of a followed HAProxy, and the drains. */
 final class ConfigurationWiring {
-    /**
-     * The registry as the start has loaded it.
-     *
-     * @param formerPools the tcp services that 0.7.0 ran as pools, read before the load replaces its saved registry
-     */
-    record Loaded(RegistryReloader registry, Set<ServiceName> formerPools) {}
-
     private ConfigurationWiring() {}
 
     @Produces
     @Singleton
-    static Loaded load(StageContext context, SidecarLaunchInputs launch, RegistrySource source)
+    static RegistryReloader registry(StageContext context, SidecarLaunchInputs launch, RegistrySource source)
             throws ConfigurationException {
         Optional<LoadedRegistry> read = launch.takeRegistry();
         RegistryHistory history = new RegistryHistory(launch.directory, context.stateDirectory(), context.events());
-        Set<ServiceName> formerPools =
-                read.filter(loaded -> OneBackendRule.changes(loaded.registry()).isEmpty())
-                                .isPresent()
-                        ? Set.of()
-                        : RegistryHistory.formerPools(context.settings());
-        return new Loaded(
-                source.open((guard, labelled) -> new RegistryReloader(
-                        launch.directory,
-                        history,
-                        context.clock(),
-                        context.events(),
-                        new RegistryReloader.Start(context.settings(), read, launch.force, guard, labelled))),
-                formerPools);
-    }
-
-    @Produces
-    @Singleton
-    static RegistryReloader registry(Loaded loaded) {
-        return loaded.registry();
+        return source.open((guard, labelled) -> new RegistryReloader(
+                launch.directory,
+                history,
+                context.clock(),
+                context.events(),
+                new RegistryReloader.Start(context.settings(), read, launch.force, guard, labelled)));
     }
 
     @Produces

@@ -56,17 +56,14 @@ final class PlanWiring {
             StageContext context,
             @Connector("redis-sentinel") SentinelConnector sentinels,
             HealthCheckStages checks,
-            PlannerThread planner,
-            ConfigurationWiring.Loaded loaded) {
-        PrimaryTrackingStage primaries = new PrimaryTrackingStage(
+            PlannerThread planner) {
+        return new PrimaryTrackingStage(
                 sentinels,
                 context.stateDirectory(),
                 checks.addresses,
                 planner::replan,
                 context.events(),
                 context.clock());
-        primaries.adoptPools(loaded.formerPools());
-        return primaries;
     }
 
     @Produces

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -155,32 +154,6 @@ class OneBackendIT {
 
     @Test
     @Tag("long")
-    void backendsThatAnEarlierReleaseHasAllUsedAreReportedUntilALineChooses() throws IOException {
-        RedisProcess one = master();
-        RedisProcess two = master();
-        String services = "tcp:\n" + listed("sessions", sessions, one, two, "");
-        sidecar.services(services).start();
-        Path state = directory.resolve("state");
-        Path generation = state.resolve("registry/0001/generation.json");
-        await().atMost(Sidecar.TIMEOUT).until(() -> Files.exists(generation));
-        sidecar.stop();
-        // Release 0.7.0 leaves neither this key nor a saved primary.
-        Files.writeString(generation, Files.readString(generation).replaceAll(",\\s*\"one_backend\"\\s*:\\s*true", ""));
-        Files.deleteIfExists(state.resolve("primaries.json"));
-
-        assertThat(Artefact.runIn(directory, "render").exit()).isZero();
-        assertThat(directory.resolve("haproxy.cfg")).content().doesNotContain(" disabled\n");
-        sidecar.start();
-        edge.start();
-        awaitOverview("sessions still sends sessions to all its backends", "balance: roundrobin");
-        awaitWrites(sessions, RedisSecurity.none(), one, two);
-
-        sidecar.services("tcp:\n" + listed("sessions", sessions, one, two, ", primary: '" + two.endpoint() + "'"));
-        awaitWrites(sessions, RedisSecurity.none(), two);
-    }
-
-    @Test
-    @Tag("long")
     void aServerThatIsNoRedisIsAskedOnceAndThenLeftAlone() throws IOException {
         try (Nginx one = new Nginx("one", directory, "127.0.0.11", Sidecar.freePort()).start();
                 Nginx two = new Nginx("two", directory, "127.0.0.12", Sidecar.freePort()).start()) {
@@ -194,10 +167,7 @@ class OneBackendIT {
                             .at("/primary/servers")
                             .isEmpty());
             awaitOverview("All is well");
-            assertThat(Artefact.runIn(directory, "lint").err())
-                    .contains(
-                            "note: tcp.relay: only one backend gets sessions",
-                            "note: only private clients reach relay");
+            assertThat(Artefact.runIn(directory, "lint").err()).contains("note: only private clients reach relay");
         }
     }
 }

@@ -112,12 +112,12 @@ class BootstrapTest {
     @Test
     void aNodeBeforeTheLastReleaseIsRefusedUnlessABackupIsRestoredThere() throws IOException {
         Path copy = Bootstrapped.in(directory).state().resolve("bundle/helm-free-deploy/compose.yaml");
-        Files.writeString(copy, "    image: outrider-edge:0.6.0\n");
+        Files.writeString(copy, "    image: outrider-edge:0.7.0\n");
 
         Bootstrapped.Ended refused = Bootstrapped.run(directory, Map.of());
 
         assertThat(refused.exit()).isEqualTo(2);
-        assertThat(refused.said()).hasLineCount(1).contains("node1.example.org", "upgrade to 0.7.0 first");
+        assertThat(refused.said()).hasLineCount(1).contains("node1.example.org", "upgrade to 0.8.0 first");
         assertThat(Bootstrapped.run(directory, Bootstrapped.RESTORING).exit()).isZero();
     }
 

@@ -29,15 +29,15 @@ class LongKeptFleet {
     private static void aNodeOfAnOlderReleaseStopsTheUpgradeOfAll(Host first, Host second) {
         String setVersion =
                 "sed -i 's/image: outrider-edge:.*/image: outrider-edge:%s/' /var/lib/bolabaden/bundle/*/compose.yaml";
-        first.sh(setVersion.formatted("0.6.0"));
+        first.sh(setVersion.formatted("0.7.0"));
 
         for (Debian.Ended ended : List.of(
                 second.tries("/run/checkout/helm-free-deploy/upgrade.sh --fleet"),
                 first.tries("/run/checkout/helm-free-deploy/upgrade.sh"))) {
             assertThat(ended.exit()).as(ended.said()).isEqualTo(2);
-            assertThat(ended.said()).contains("nothing was changed: node1.example.org", "upgrade to 0.7.0 first");
+            assertThat(ended.said()).contains("nothing was changed: node1.example.org", "upgrade to 0.8.0 first");
         }
-        first.sh(setVersion.formatted("0.7.0"));
+        first.sh(setVersion.formatted("0.8.0"));
     }
 
     private static void anotherNodeUpgradesAllThoughOneHasAnOnlyCopy(Host first, Host second) {

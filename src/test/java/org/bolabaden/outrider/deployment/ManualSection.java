@@ -33,7 +33,6 @@ public enum ManualSection {
     WIREGUARD("docs/hosts.md", "A private network", "sh ini sh"),
     ADD_A_HOST("docs/hosts.md", "Add a host", "sh"),
     UPGRADE("docs/hosts.md", "Upgrade the fleet", "sh"),
-    BACK_TO_THE_RELEASE("CHANGELOG.md", "Back to 0.7.0", "sh"),
     BACKUP("docs/hosts.md", "Back up a node", "sh"),
     RESTORE("docs/hosts.md", "Restore a node", "sh sh"),
     REMOVE_A_NODE("docs/hosts.md", "Remove a node", "sh"),

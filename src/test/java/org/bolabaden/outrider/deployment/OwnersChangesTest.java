@@ -103,7 +103,7 @@ class OwnersChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7df14a8", "151b60d", "0946195", "a2d4c0e", "19d3e08"})
+    @ValueSource(strings = {"0946195", "0c4a58c"})
     void aNodeOfAnOlderReleaseIsRefusedAndNothingIsWritten(String commit, @TempDir Path scripts) {
         released(commit, scripts);
         Map<String, String> before = Bootstrapped.tree(directory);
@@ -111,7 +111,7 @@ class OwnersChangesTest {
         Bootstrapped.Ended ended = Bootstrapped.run(directory, Map.of());
 
         assertThat(ended.exit()).isEqualTo(2);
-        assertThat(ended.said()).hasLineCount(1).contains("upgrade to 0.7.0 first");
+        assertThat(ended.said()).hasLineCount(1).contains("upgrade to 0.8.0 first");
         assertThat(Bootstrapped.tree(directory)).isEqualTo(before);
     }
 

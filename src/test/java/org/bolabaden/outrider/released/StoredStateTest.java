@@ -134,7 +134,7 @@ class StoredStateTest {
                 "drains":[],"clock":"2026-12-29T03:15:01Z",\
                 "undrained":[{"target":"a","kind":"node","by":"birch","since":"2026-12-29T03:15:01Z"}],\
                 "in_force":[{"target":"b","kind":"node","by":"birch","since":"2026-12-29T03:15:01Z",\
-                "serving":true,"sessions":7}],"peers":{},"ages":{"begun":"2026-12-29T03:15:01Z"},\
+                "serving":true,"sessions":7}],"peers":{},\
                 "dead_proxies":{"HAProxy":"gone","Traefik":"gone"},\
                 "vouched":["a","b"],"edition":"1-2-abc"}""");
     }

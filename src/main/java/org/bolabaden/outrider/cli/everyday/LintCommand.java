@@ -33,11 +33,9 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
-import org.bolabaden.outrider.cli.nodes.PendingPrivateSites;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
-import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigFileKind;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -174,9 +172,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         warn(OwnNameAtLoopbackCheck.lines(settings, registry, HostResolver.Lookup.ofTheMachine()));
         warn(NodeNameWarnings.of(settings, registry));
         warn(LikelyRedisPoolDetector.warnings(registry));
-        Stream.concat(
-                        OneBackendRule.changes(registry).stream(),
-                        LikelyRedisPoolDetector.failoverHints(registry).stream())
+        LikelyRedisPoolDetector.failoverHints(registry)
                 .forEach(line -> terminal().remark("note: " + line));
         warn(IgnoredServicesFileWarning.of(settings).stream().toList());
         warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
@@ -218,8 +214,7 @@ public final class LintCommand extends JsonOutputBaseCommand {
         Stream<ClosedByDefault> closed = Stream.concat(
                 Stream.concat(SafeDefaults.closedIn(settings, registry).stream(), routerPlanner.closed().stream()),
                 previews.stream().flatMap(preview -> preview.closing(models.apply(preview.template())).stream()));
-        closedByDefault(where, settings, registry, closed)
-                .forEach(line -> terminal().remark("note: " + line));
+        closedByDefault(where, settings, closed).forEach(line -> terminal().remark("note: " + line));
         return previews.stream()
                 .flatMap(preview -> preview.errors().stream()
                         .map(error -> located(preview.template().output(), error)))
@@ -264,14 +259,12 @@ public final class LintCommand extends JsonOutputBaseCommand {
     }
 
     /** Only the running sidecar knows what is closed of the containers, and it runs only this node's own files. */
-    private Collection<String> closedByDefault(
-            Path where, NodeSettings settings, Registry registry, Stream<ClosedByDefault> byFiles) {
+    private Collection<String> closedByDefault(Path where, NodeSettings settings, Stream<ClosedByDefault> byFiles) {
         Map<String, String> bySubject = new LinkedHashMap<>();
         byFiles.forEach(closed -> bySubject.put(closed.subject(), closed.line()));
         if (!where.equals(configOption())) {
             return bySubject.values();
         }
-        PendingPrivateSites.of(settings, registry).forEach(closed -> bySubject.put(closed.subject(), closed.line()));
         sidecarCauses(settings, CauseKind.CLOSED_BY_DEFAULT)
                 .forEach(cause -> bySubject.put(cause.path("subject").asText(), line(cause)));
         // Subjects are unique only within a kind.

@@ -122,18 +122,6 @@ public abstract class ShellScriptCommandHelpStub extends BaseCommand {
                 description = "A checkout or an unpacked release; default: the version of this node")
         String directory = "";
 
-        @Option(names = "--public", paramLabel = "NODE", description = "Its sites are meant for the internet")
-        List<String> publicNodes = new ArrayList<>();
-
-        @Option(
-                names = "--private",
-                paramLabel = "NODE",
-                description = "Public nodes give its sites only to private clients")
-        List<String> privateNodes = new ArrayList<>();
-
-        @Option(names = "--clients-ready", description = "Go on, because the listed clients have their tokens")
-        boolean clientsReady;
-
         @Option(names = "--image", description = "The published image of the new version")
         String image = "";
 

@@ -63,7 +63,7 @@ public record BackendHealthSnapshot(Map<BackendId, BackendVerdict> verdicts, boo
                                 registry,
                                 settings.healthChecks().pool(),
                                 verdicts,
-                                LastKnownPrimariesLoader.of(registry, settings),
+                                LastKnownPrimariesLoader.of(registry, settings.stateDir()),
                                 drains,
                                 Instant.now()))
                 .plan();

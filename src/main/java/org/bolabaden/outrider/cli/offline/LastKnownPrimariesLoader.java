@@ -7,14 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.running.RegistryHistory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.PrimaryTracker;
@@ -30,14 +26,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class LastKnownPrimariesLoader {
     private LastKnownPrimariesLoader() {}
 
-    static Map<ServiceName, Primary> of(Registry registry, NodeSettings settings) {
-        return of(registry, settings.stateDir(), () -> RegistryHistory.formerPools(settings));
-    }
-
-    static Map<ServiceName, Primary> of(
-            Registry registry, Path stateDirectory, Supplier<Set<ServiceName>> formerPools) {
+    static Map<ServiceName, Primary> of(Registry registry, Path stateDirectory) {
         PrimaryStateFile saved = readSaved(stateDirectory);
-        Map<ServiceName, Primary> known = new HashMap<>(byDefault(registry, saved, formerPools));
+        Map<ServiceName, Primary> known = new HashMap<>(byDefault(registry, saved));
         registry.services()
                 .forEach((name, service) -> service.primary()
                         .filter(_ -> service.namesPrimary())
@@ -55,14 +46,12 @@ final class LastKnownPrimariesLoader {
     }
 
     /** Returns what a sidecar would choose before any backend has told its role. */
-    private static Map<ServiceName, Primary> byDefault(
-            Registry registry, PrimaryStateFile saved, Supplier<Set<ServiceName>> formerPools) {
+    private static Map<ServiceName, Primary> byDefault(Registry registry, PrimaryStateFile saved) {
         List<SinglePrimaryService> services = registry.services().values().stream()
                 .filter(service -> service.firstListed().isPresent())
                 .flatMap(service -> SinglePrimaryService.of(service).stream())
                 .toList();
         PrimaryTracker tracker = new PrimaryTracker(saved);
-        tracker.adoptPools(services.isEmpty() ? Set.of() : formerPools.get());
         tracker.follow(services, Instant.EPOCH);
         return tracker.snapshot().primaries();
     }

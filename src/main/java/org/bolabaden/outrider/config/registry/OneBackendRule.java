@@ -7,7 +7,6 @@ import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * A listed tcp service with several backends uses one of them, since each may have data of its own. The user says
@@ -18,39 +17,6 @@ public final class OneBackendRule {
     public static final String POOL_LINE = "balance: roundrobin";
 
     private OneBackendRule() {}
-
-    /**
-     * A service that was a pool up to release 0.7.0, and now uses one backend.
-     *
-     * @param keepingLine the line below the service in services.yaml that keeps it a pool
-     * @param choosingLine the line that gives all sessions to its first backend
-     */
-    public record Change(ServiceName service, String keepingLine, String choosingLine) {
-        /** Describes the rule and both lines. */
-        @Override
-        public String toString() {
-            return "tcp." + service + ": only one backend gets sessions, the first listed or, among Redis servers, the"
-                    + " master; add '" + keepingLine + "' if the backends share their data or have none, or name the"
-                    + " one with the data, as in '" + choosingLine + "'";
-        }
-    }
-
-    /** Returns the services to which the rule applies, in the file's order. */
-    public static List<Change> changes(Registry registry) {
-        return registry.services().values().stream()
-                .flatMap(service -> service
-                        .firstListed()
-                        .map(method -> new Change(
-                                service.name(),
-                                POOL_LINE,
-                                primaryLine(
-                                        method.first(),
-                                        service.backends().stream()
-                                                .map(Backend::id)
-                                                .toList())))
-                        .stream())
-                .toList();
-    }
 
     /** Returns the line that makes one of a service's backends its primary. */
     public static String primaryLine(BackendId backend, Collection<BackendId> all) {

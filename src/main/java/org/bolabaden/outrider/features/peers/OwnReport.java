@@ -51,7 +51,6 @@ record OwnReport(
                         DrainingSessionsCounter.of(drainManager.inForce(), routing::drainable, drainedSessions::all),
                         peerTracker.fleet())
                 .withRoutes(own.routes(), own.containers(), proxyWatch.dead())
-                .withAges(own.ages())
                 .withGone(own.gone())
                 .withExposure(own.exposure())
                 .withHolders(own.holders())

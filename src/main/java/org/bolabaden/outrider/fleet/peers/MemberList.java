@@ -105,7 +105,8 @@ record MemberList(
         }
         Map<NodeName, Set<String>> known = new TreeMap<>(addresses);
         known.put(peer, itsAddresses);
-        // A peer of an earlier release answers every node, so its response alone does not show that this node is back.
+        // A peer that has lost its state knows of no removal, so its response alone does not show that this node is
+        // back.
         Set<NodeName> by = new HashSet<>(listsThisNode ? Set.of() : removedBy);
         by.remove(peer);
         return new MemberList(self, listed, ownEntry, known, former, dropped, by);

@@ -18,7 +18,6 @@ import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -46,17 +45,15 @@ import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
  * @param certificates the certificates that it holds; empty without {@code certificates:}
  * @param registryVersion the registry that it offers to its peers; empty unless distribution.yaml has {@code method:
  *     peers}
- * @param ages what it says about the ages of claims
  * @param faults why names that it asks for have no working router or container there
  * @param gone the names that it has lost, and the forgotten ones that it knows
  * @param addresses the addresses of its machine, by which the peers recognise its DNS records when it is dead
- * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked; earlier
- *     releases tell none
- * @param holders the holders that it has stored; empty from a release that keeps none
- * @param receivers what it has delivered to the receivers that people read; earlier releases tell none
- * @param containerNames the containers behind its copies; earlier releases tell none
+ * @param interfaces the addresses of all its interfaces, against which an edit of its entry is checked
+ * @param holders the holders that it has stored
+ * @param receivers what it has delivered to the receivers that people read
+ * @param containerNames the containers behind its copies
  * @param ejected the services whose copy it has taken out for failed requests. Its peers only show that
- * @param protectedSites the sites of services.yaml that its Traefik protects; earlier releases tell none
+ * @param protectedSites the sites of services.yaml that its Traefik protects
  */
 public record NodeReport(
         NodeName node,
@@ -75,7 +72,6 @@ public record NodeReport(
         RouteHealthReport healthyRoutes,
         Optional<NodeCertificateInventory> certificates,
         Optional<RegistryVersion> registryVersion,
-        HostOwnershipTimestampReport ages,
         List<SiteRequestPathFault> faults,
         GoneReport gone,
         List<String> addresses,
@@ -125,7 +121,6 @@ public record NodeReport(
                 RouteHealthReport.NONE,
                 Optional.empty(),
                 Optional.empty(),
-                HostOwnershipTimestampReport.NONE,
                 List.of(),
                 GoneReport.NONE,
                 List.of(),
@@ -155,11 +150,6 @@ public record NodeReport(
             copy.containers = published;
             copy.deadProxies = dead;
         });
-    }
-
-    /** Returns a copy with these ages of claims. */
-    public NodeReport withAges(HostOwnershipTimestampReport reported) {
-        return NodeReportBuilder.of(this, copy -> copy.ages = reported);
     }
 
     /** Returns a copy with these faults of names. */
@@ -308,7 +298,6 @@ public record NodeReport(
             copy.drains = LocalDrains.NONE;
             copy.routes = Optional.empty();
             copy.containers = List.of();
-            copy.ages = HostOwnershipTimestampReport.NONE;
             copy.gone = GoneReport.NONE;
             copy.holders = Optional.empty();
         });

@@ -16,7 +16,6 @@ import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -36,7 +35,6 @@ final class NodeReportBuilder {
     RouteHealthReport healthyRoutes;
     Optional<NodeCertificateInventory> certificates;
     Optional<RegistryVersion> registryVersion;
-    HostOwnershipTimestampReport ages;
     List<SiteRequestPathFault> faults;
     GoneReport gone;
     Optional<NodeExposure> exposure;
@@ -60,7 +58,6 @@ final class NodeReportBuilder {
         healthyRoutes = original.healthyRoutes();
         certificates = original.certificates();
         registryVersion = original.registryVersion();
-        ages = original.ages();
         faults = original.faults();
         gone = original.gone();
         exposure = original.exposure();
@@ -94,7 +91,6 @@ final class NodeReportBuilder {
                 copy.healthyRoutes,
                 copy.certificates,
                 copy.registryVersion,
-                copy.ages,
                 copy.faults,
                 copy.gone,
                 copy.addresses,

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.fleet.peers;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +29,6 @@ import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.routing.ContainerNamesByService;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainCopies;
@@ -76,7 +73,6 @@ public record NodeReportJson(
         List<InForce> inForce,
         Map<String, Boolean> peers,
         Optional<JsonNode> discovered,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) JsonNode ages,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) JsonNode containers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> deadProxies,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> vouched,
@@ -214,7 +210,6 @@ public record NodeReportJson(
                 sorted(report.left(), InForce::of),
                 peers,
                 report.routes().map(NodeRoutesJson::write),
-                tree(report.ages(), HostOwnershipTimestampReportJson::write),
                 containers,
                 new TreeMap<>(report.deadProxies()),
                 RouteHealthEntries.write(report.healthyRoutes()),
@@ -241,12 +236,6 @@ public record NodeReportJson(
                 .sorted(Comparator.comparing(one -> one.getKey().toString()))
                 .map(one -> entry.apply(one.getKey(), one.getValue()))
                 .toList();
-    }
-
-    private static <T> JsonNode tree(T value, BiConsumer<T, ObjectNode> writer) {
-        ObjectNode tree = JsonTrees.object();
-        writer.accept(value, tree);
-        return tree;
     }
 
     /**
@@ -307,7 +296,6 @@ public record NodeReportJson(
                 RouteHealthEntries.read(vouched),
                 certificates.flatMap(NodeCertificateInventoryJson::read),
                 edition.flatMap(RegistryVersion::read),
-                HostOwnershipTimestampReportJson.read(ages),
                 faults.stream()
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())

@@ -92,9 +92,7 @@ public final class Peers implements PeerDrainSupplier {
                 .map(hold -> SiteHold.locking(hold.id(), peer.node(), hold.locked(), hold.held()));
     }
 
-    /**
-     * Returns the peers that answer, and have not confirmed this node's hold yet. An earlier release is not waited for.
-     */
+    /** Returns the peers that answer, and have not confirmed this node's hold yet. */
     public List<NodeName> unawareOf(SiteHold hold) {
         return whoseKnownHolds(known -> !known.contains(hold.id()));
     }

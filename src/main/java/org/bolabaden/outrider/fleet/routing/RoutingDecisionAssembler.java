@@ -39,7 +39,6 @@ import org.bolabaden.outrider.fleet.routing.names.GoneNameRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNames;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetRouteClaims;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostNameOwners;
@@ -78,11 +77,10 @@ record RoutingDecisionAssembler(
                 input.recovering() ? Optional.empty() : own.traefik().nodeRoutes();
         return steps.of(
                 LocalRoutingReport.class,
-                List.of(routes, passthrough.report(), own.containers(), own.begun(), nodes, gone, holders, exposure),
+                List.of(routes, passthrough.report(), own.containers(), nodes, gone, holders, exposure),
                 () -> new LocalRoutingReport(
                         routes.map(nodeRoutes -> nodeRoutes.with(passthrough.report())),
                         own.containers(),
-                        new HostOwnershipTimestampReport(own.begun()),
                         gone.report(nodes.self()),
                         holders,
                         exposure.own()));

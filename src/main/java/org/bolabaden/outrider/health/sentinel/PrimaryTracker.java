@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Holds one {@link PrimaryState} for each service that has a primary. Safe for use by several threads. */
 public final class PrimaryTracker {
     private final Map<ServiceName, SavedPrimary> saved;
-    private Set<ServiceName> formerPools = Set.of();
     private volatile Map<ServiceName, PrimaryState> states = Map.of();
 
     /**
@@ -50,11 +49,6 @@ public final class PrimaryTracker {
         this.saved = new HashMap<>(stateFile.services());
     }
 
-    /** Records the services that name no primary, and whose backends an earlier release has all used. */
-    public synchronized void adoptPools(Set<ServiceName> pools) {
-        formerPools = pools;
-    }
-
     /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
     public synchronized void follow(Collection<SinglePrimaryService> services, Instant now) {
         Map<ServiceName, PrimaryState> next = new HashMap<>();
@@ -63,7 +57,6 @@ public final class PrimaryTracker {
         }
         states = Map.copyOf(next);
         saved.clear();
-        formerPools = Set.of();
     }
 
     private PrimaryState follow(SinglePrimaryService service, @Nullable PrimaryState before, Instant now) {
@@ -88,8 +81,7 @@ public final class PrimaryTracker {
                     yield known.following(tracked, listed.first());
                 }
                 SavedPrimary old = saved(service.service(), SavedPrimary.BY_DEFAULT);
-                FirstListedState state = FirstListedState.begin(tracked, listed.first(), old, now);
-                yield old.listed().isEmpty() && formerPools.contains(service.service()) ? state.pooled() : state;
+                yield FirstListedState.begin(tracked, listed.first(), old, now);
             }
             case PrimaryDetectionMethod.Named named ->
                 new StaticPrimaryState(

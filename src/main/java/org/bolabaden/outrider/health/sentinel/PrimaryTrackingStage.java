@@ -138,11 +138,6 @@ public final class PrimaryTrackingStage implements Stage, DiagnosticsProvider {
                 .toList());
     }
 
-    /** See {@link PrimaryTracker#adoptPools}. Call it before the first configuration. */
-    public void adoptPools(Set<ServiceName> formerPools) {
-        tracker.adoptPools(formerPools);
-    }
-
     /** Replaces the set of services whose primaries are tracked. */
     void follow(List<SinglePrimaryService> services) {
         trackedServices = List.copyOf(services);

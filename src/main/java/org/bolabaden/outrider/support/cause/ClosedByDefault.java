@@ -28,12 +28,7 @@ public record ClosedByDefault(String subject, String title, String why, String f
                 List.of());
     }
 
-    /** Returns what is closed and why, as one sentence. */
-    public String change() {
-        return title + ": " + why + ".";
-    }
-
     public String line() {
-        return change() + " " + fix;
+        return title + ": " + why + ". " + fix;
     }
 }

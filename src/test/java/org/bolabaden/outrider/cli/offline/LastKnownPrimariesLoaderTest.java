@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -22,16 +21,14 @@ class LastKnownPrimariesLoaderTest {
     @Test
     void thePrimaryThatTheSidecarDecidedOnLastGoesOn() throws Exception {
         Registry registry = registry();
-        assertThat(LastKnownPrimariesLoader.of(registry, directory, Set::of)).isEmpty();
+        assertThat(LastKnownPrimariesLoader.of(registry, directory)).isEmpty();
 
         Files.writeString(directory.resolve("primaries.json"), """
                 {"services": {"redis-main": {"source": "sentinel redis-main", "primary": {"host": "10.8.0.2", "port": 6379},
                   "epoch": 3, "since": "2026-12-18T15:44:40Z", "by_votes": false, "proof": "test"}}}
                 """);
 
-        assertThat(LastKnownPrimariesLoader.of(registry, directory, Set::of)
-                        .get(REDIS)
-                        .offered())
+        assertThat(LastKnownPrimariesLoader.of(registry, directory).get(REDIS).offered())
                 .hasValueSatisfying(backend -> assertThat(backend).hasToString("redis-main/10.8.0.2:6379"));
     }
 

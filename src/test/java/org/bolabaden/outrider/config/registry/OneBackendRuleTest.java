@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -30,6 +31,12 @@ class OneBackendRuleTest {
         return files.registry(files.settings());
     }
 
+    private static Optional<String> chosen(Registry registry) {
+        return registry.service(new ServiceName("db"))
+                .flatMap(Service::firstListed)
+                .map(method -> method.first().endpoint().toString());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -40,8 +47,7 @@ class OneBackendRuleTest {
                 "check: {type: http, path: /health}, "
             })
     void theFirstBackendIsChosenEvenOnTheNodeOfTheSecond(String keys) throws Exception {
-        assertThat(OneBackendRule.changes(load(RENDERED, keys + TWO)))
-                .containsExactly(new OneBackendRule.Change(new ServiceName("db"), "balance: roundrobin", "primary: a"));
+        assertThat(chosen(load(RENDERED, keys + TWO))).contains("a:7000");
     }
 
     @ParameterizedTest
@@ -56,17 +62,15 @@ class OneBackendRuleTest {
                 "check: {type: http, port: 8008, path: /primary}"
             })
     void aKeyThatSaysHowTheBackendsAreUsedWins(String key) throws Exception {
-        assertThat(OneBackendRule.changes(load(RENDERED, key + ", " + TWO))).isEmpty();
+        assertThat(chosen(load(RENDERED, key + ", " + TWO))).isEmpty();
     }
 
     @Test
     void aBackendWithoutWeightDoesNotCount() throws Exception {
         String idle = "backends: [{host: a, port: 7000, weight: 0}, b:7000%s]";
 
-        assertThat(OneBackendRule.changes(load(RENDERED, idle.formatted("")))).isEmpty();
-        assertThat(OneBackendRule.changes(load(RENDERED, idle.formatted(", b:7001"))))
-                .extracting(OneBackendRule.Change::choosingLine)
-                .containsExactly("primary: b:7000");
+        assertThat(chosen(load(RENDERED, idle.formatted("")))).isEmpty();
+        assertThat(chosen(load(RENDERED, idle.formatted(", b:7001")))).contains("b:7000");
     }
 
     @ParameterizedTest
@@ -77,7 +81,7 @@ class OneBackendRuleTest {
                 "templates: [{input: list.tmpl, output: /srv/list.txt}]"
             })
     void aHandWrittenHaproxyKeepsItsPool(String templates) throws Exception {
-        assertThat(OneBackendRule.changes(load("haproxy: {socket: /run/haproxy/admin.sock}\n" + templates, TWO)))
+        assertThat(chosen(load("haproxy: {socket: /run/haproxy/admin.sock}\n" + templates, TWO)))
                 .isEmpty();
     }
 

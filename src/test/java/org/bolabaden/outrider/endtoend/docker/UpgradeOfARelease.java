@@ -40,13 +40,9 @@ class UpgradeOfARelease {
         }
     }
 
-    /** The nodes run neither Prometheus nor Loki, and have no {@code public}, so the changelog's one command is all. */
     private static void goBackByTheChangelog(VisitedFleet fleet) throws IOException {
         Checkout older = Checkout.on(fleet.hosts());
         older.goBackToTheRelease();
-        fleet.nodes()
-                .forEach(node -> fleet.type(
-                        node, ManualSection.BACK_TO_THE_RELEASE.steps().getFirst()));
 
         fleet.losesNoRequest("the way back", () -> {
             fleet.type(

@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.fleet.routing;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +27,6 @@ import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.reports.RouteHolderElectionReportJson;
@@ -125,16 +122,13 @@ final class DecidingNode {
         return this;
     }
 
-    /** Takes the other node's report, whose ages have gone through their JSON. */
+    /** Takes the other node's report, whose gone names and holders have gone through their JSON. */
     DecidingNode hears(LocalRoutingReport report) {
-        ObjectNode ages = JsonNodeFactory.instance.objectNode();
-        HostOwnershipTimestampReportJson.write(report.ages(), ages);
         heard.put(
                 name.equals(TestRoutes.HERE) ? TestRoutes.OTHER : TestRoutes.HERE,
                 new LocalRoutingReport(
                         report.routes(),
                         report.containers(),
-                        HostOwnershipTimestampReportJson.read(ages),
                         GoneReportJson.of(report.gone()).toReport(),
                         RouteHolderElectionReportJson.of(report.holders()).toReport(),
                         report.exposure()));

@@ -24,7 +24,6 @@ import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
 import org.bolabaden.outrider.fleet.gone.GoneServices;
 import org.bolabaden.outrider.fleet.routing.names.RequestedName;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.ServicesExpectedAfterRestore;
@@ -397,8 +396,7 @@ class GoneServicesTest {
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
         NodeRoute stopped = TestRoutes.route("shop.example.org").gone(now);
-        other.node.hears(new LocalRoutingReport(
-                Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE));
+        other.node.hears(new LocalRoutingReport(Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of()));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 

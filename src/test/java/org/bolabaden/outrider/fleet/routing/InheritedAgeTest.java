@@ -10,7 +10,6 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -40,8 +39,7 @@ class InheritedAgeTest {
                 TestRoutes.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
         node1.reads(restricted("shop")).decides(NOW);
-        node1.hears(new LocalRoutingReport(
-                Optional.of(TestRoutes.at("10.8.0.2", rival)), List.of(), HostOwnershipTimestampReport.NONE));
+        node1.hears(new LocalRoutingReport(Optional.of(TestRoutes.at("10.8.0.2", rival)), List.of()));
 
         for (int minute = 2; minute < 20; minute++) {
             RoutingDecision decision = node1.reads(restricted("store")).decides(NOW.plusSeconds(60L * minute));

@@ -15,7 +15,6 @@ import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
 import org.bolabaden.outrider.fleet.holders.ClaimRank;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,9 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
-    private static final HostOwnershipTimestampReport JUST_BEGUN = new HostOwnershipTimestampReport(Optional.of(NOW));
-    private static final LocalRoutingReport NOTHING_YET =
-            new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
+    private static final LocalRoutingReport NOTHING_YET = new LocalRoutingReport(Optional.empty(), List.of());
 
     private static final PublishedPortService SITE =
             new PublishedPortService(RegistrySection.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
@@ -44,12 +41,11 @@ class LostStateTest {
         node2 = new DecidingNode(OTHER, directory, YESTERDAY).runs(SITE);
     }
 
-    private static LocalRoutingReport holderReport(Instant since, HostOwnershipTimestampReport ages) {
+    private static LocalRoutingReport holderReport(Instant since) {
         return new LocalRoutingReport(
                 Optional.of(
                         TestRoutes.at("10.8.0.1", TestRoutes.inTurn(TestRoutes.route("ledger.example.org"), since))),
-                List.of(),
-                ages);
+                List.of());
     }
 
     private static Optional<Instant> rankedSince(RoutingDecision decision) {
@@ -66,18 +62,17 @@ class LostStateTest {
     @ParameterizedTest
     @CsvSource({"9, true", "11, false"})
     void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstResponseHasNoRoutes(int minutesDead, boolean keepsItsAge) {
-        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE))
+        node2.hears(holderReport(YESTERDAY))
                 .knowsDead(Map.of(HERE, NOW.minusSeconds(60L * minutesDead)))
                 .decides(NOW);
         node2.hears(NOTHING_YET).knowsDead(Map.of()).decides(NOW);
 
-        assertThat(rankedSince(node2.hears(holderReport(NOW, JUST_BEGUN)).decides(NOW)))
-                .contains(keepsItsAge ? YESTERDAY : NOW);
+        assertThat(rankedSince(node2.hears(holderReport(NOW)).decides(NOW))).contains(keepsItsAge ? YESTERDAY : NOW);
     }
 
     @Test
     void theRoutesOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
-        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
+        node2.hears(holderReport(YESTERDAY)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
         assertThat(rankedSince(node2.decides(NOW.plusSeconds(599)))).isPresent();
@@ -86,9 +81,9 @@ class LostStateTest {
 
     @Test
     void theseTenMinutesBeginAnewWhenItHasToldRoutes() {
-        node2.hears(holderReport(YESTERDAY, HostOwnershipTimestampReport.NONE)).decides(NOW);
+        node2.hears(holderReport(YESTERDAY)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
-        node2.hears(holderReport(YESTERDAY, JUST_BEGUN)).decides(NOW.plusSeconds(300));
+        node2.hears(holderReport(YESTERDAY)).decides(NOW.plusSeconds(300));
 
         assertThat(rankedSince(node2.hears(NOTHING_YET).decides(NOW.plusSeconds(700))))
                 .isPresent();
@@ -98,8 +93,7 @@ class LostStateTest {
     void aStoppedOwnerWithAnAccessControlStillCompetesByItsAge() {
         NodeRoute restricted = TestRoutes.allowing(TestRoutes.route("ledger.example.org"), "10.0.0.0/8");
         NodeRoute stopped = restricted.since(YESTERDAY).gone(NOW);
-        LocalRoutingReport node1 = new LocalRoutingReport(
-                Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of(), HostOwnershipTimestampReport.NONE);
+        LocalRoutingReport node1 = new LocalRoutingReport(Optional.of(TestRoutes.at("10.8.0.1", stopped)), List.of());
 
         assertThat(node2.hears(node1).decides(NOW).report().holders().ranks())
                 .filteredOn(rank -> rank.claim().node().equals(HERE))
@@ -109,8 +103,7 @@ class LostStateTest {
 
     @Test
     void aPortHasNoRank() {
-        LocalRoutingReport node1 = new LocalRoutingReport(
-                Optional.empty(), List.of(db("shop", YESTERDAY)), HostOwnershipTimestampReport.NONE);
+        LocalRoutingReport node1 = new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)));
 
         assertThat(node2.runs(db("blog", NOW.minusSeconds(3_600)))
                         .hears(node1)

@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.routing.reports.HostOwnershipTimestampReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -80,9 +79,7 @@ class RequestedNamesTest {
         PublishedPortService older = new PublishedPortService(
                 RegistrySection.TCP, "db", 5432, 15432, Optional.empty(), Optional.of("shop"), Instant.EPOCH);
         LocalRoutingReport node1 = new LocalRoutingReport(
-                Optional.of(TestRoutes.at("10.8.0.1", TestRoutes.route("shop.example.org"))),
-                List.of(older),
-                HostOwnershipTimestampReport.NONE);
+                Optional.of(TestRoutes.at("10.8.0.1", TestRoutes.route("shop.example.org"))), List.of(older));
 
         List<String> rows = rows(new DecidingNode(OTHER, directory, NOW)
                 .runs(site, db)

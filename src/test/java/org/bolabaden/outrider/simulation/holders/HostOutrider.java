@@ -294,7 +294,6 @@ final class HostOutrider {
                 Map.of(),
                 Map.of());
         return NodeReportJson.read(NodeReportJson.write(bare.withRoutes(own.routes(), own.containers(), Map.of())
-                .withAges(own.ages())
                 .withGone(own.gone())
                 .withHolders(holders)));
     }

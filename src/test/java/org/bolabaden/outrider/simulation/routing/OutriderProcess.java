@@ -160,7 +160,6 @@ final class OutriderProcess {
                 Map.of());
         return new String(
                 NodeReportJson.write(bare.withRoutes(own.routes(), own.containers(), Map.of())
-                        .withAges(own.ages())
                         .withGone(own.gone())
                         .withHolders(own.holders())),
                 StandardCharsets.UTF_8);

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.running.NodeListChangeGuard;
  *       that version, so it cannot bring itself back. The node that has dropped itself by mistake can.
  *   <li>Of two versions that were made side by side, the one that cuts a living node off loses, unless a command has
  *       made it or it has services that the other lacks.
- *   <li>A version of an earlier release is judged like an edit of the own files, since that release holds no change of
- *       the nodes.
+ *   <li>Files that a peer has found are judged like an edit of the own files, since no node has checked their change
+ *       of the nodes.
  * </ul>
  */
 sealed interface PeerRegistryAcceptanceDecision {
@@ -54,7 +54,7 @@ sealed interface PeerRegistryAcceptanceDecision {
         if (mayOutbid && isRival(own, incoming) && isWorse(own, incoming, guard)) {
             return new Outbid();
         }
-        return incoming.ancestry().guarded()
+        return incoming.ancestry().isEdit()
                 ? new Take()
                 : guard.suspect()
                         .<PeerRegistryAcceptanceDecision>map(held -> new Refuse(held.why()))

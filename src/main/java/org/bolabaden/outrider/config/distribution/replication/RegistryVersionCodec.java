@@ -72,7 +72,7 @@ final class RegistryVersionCodec {
         throw new IOException(TOO_LARGE);
     }
 
-    /** The JSON of a version, in which each file's content is in base64. */
+    /** The JSON of a version, in which each file's content is in base64. Only a node of 0.8.0 reads {@code guarded}. */
     @RegisterForReflection
     private record Stored(
             String edition,
@@ -90,7 +90,7 @@ final class RegistryVersionCodec {
                     bundle.source(),
                     ancestry.ancestors().stream().map(RegistryVersion::toString).toList(),
                     ancestry.commanded().map(RegistryVersion::toString),
-                    ancestry.guarded(),
+                    ancestry.isEdit(),
                     mapped(bundle.contents(), Base64.getEncoder()::encodeToString),
                     mapped(bundle.readers(), RegistryFileReadPermission::word));
         }
@@ -108,8 +108,7 @@ final class RegistryVersionCodec {
                                     .limit(RegistryVersionAncestry.MAX_ANCESTORS)
                                     .map(RegistryVersion::parse)
                                     .toList(),
-                            commanded.flatMap(RegistryVersion::read),
-                            guarded),
+                            commanded.flatMap(RegistryVersion::read)),
                     source,
                     mapped(files, Base64.getDecoder()::decode),
                     permissions);

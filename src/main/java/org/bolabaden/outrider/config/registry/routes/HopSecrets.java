@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * The {@link HopSecret}s that this node sends and believes.
  *
  * @param own empty until this node has read its Traefik
- * @param all those of all nodes, this one included. It is empty while a node has none, as one with an earlier release:
+ * @param all those of all nodes, this one included. It is empty while a node has none yet:
  *     its requests cannot be told from a client's, so the headers of {@link HopHeaders} are then believed from every
  *     client
  * @param byNode the secret of each node that has one

@@ -8,17 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.SavedRegistryStore.Stored;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -127,30 +123,6 @@ public final class RegistryHistory {
         return readable().stream()
                 .flatMap(stored -> load(stored, settings).stream())
                 .findFirst();
-    }
-
-    /**
-     * Returns the services that an earlier release last ran as pools, and to which the {@link OneBackendRule} applies
-     * now. Call it before this process keeps a registry.
-     */
-    public static Set<ServiceName> formerPools(NodeSettings settings) {
-        List<Stored> saved;
-        try {
-            saved = new SavedRegistryStore(settings.stateDir().resolve(DIRECTORY)).list();
-        } catch (IOException unreadable) {
-            return Set.of();
-        }
-        return saved.stream()
-                .limit(1)
-                .filter(stored -> !stored.oneBackend())
-                .flatMap(stored -> new RegistryHistory(
-                                new ConfigurationDirectory(Path.of(stored.configuration()), Map.of()),
-                                settings.stateDir(),
-                                _ -> {})
-                        .load(stored, settings).stream())
-                .flatMap(last -> OneBackendRule.changes(last.registry()).stream())
-                .map(OneBackendRule.Change::service)
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the pinned generation while a rollback is in force. */

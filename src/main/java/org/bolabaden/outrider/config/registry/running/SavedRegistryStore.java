@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.OneBackendRule;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -31,6 +30,7 @@ record SavedRegistryStore(Path directory) {
     private static final String UNFINISHED = ".unfinished-";
     private static final StateFile<Description> DESCRIPTION = StateFile.of(Description.class, "a generation");
 
+    /** Without {@code oneBackend}, a node that goes back to 0.8.0 would pool the backends of its tcp services. */
     @RegisterForReflection
     private record Description(
             int number,
@@ -47,16 +47,8 @@ record SavedRegistryStore(Path directory) {
      * @param at its directory
      * @param configuration the absolute path of the configuration directory that it was loaded from
      * @param source the name of its first file
-     * @param oneBackend whether the release that saved it had the {@link OneBackendRule}
      */
-    record Stored(
-            Path at,
-            int number,
-            String version,
-            Instant since,
-            String configuration,
-            String source,
-            boolean oneBackend) {}
+    record Stored(Path at, int number, String version, Instant since, String configuration, String source) {}
 
     /** Returns all generations, the newest first. Directories that are not generations are skipped. */
     List<Stored> list() throws IOException {
@@ -124,8 +116,7 @@ record SavedRegistryStore(Path directory) {
                         saved.version(),
                         saved.since(),
                         saved.configuration(),
-                        saved.source(),
-                        saved.oneBackend().orElse(false)));
+                        saved.source()));
     }
 
     // Returns the number for the next saved registry. Damaged ones count too, so that no number is used twice.

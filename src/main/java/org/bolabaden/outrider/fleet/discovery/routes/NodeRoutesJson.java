@@ -26,8 +26,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * Writes and reads {@link NodeRoutes} as JSON, a part of a node's report to its peers. An invalid route is left out,
  * and the others hold.
  *
- * <p>A release that knows only the hop by headers passes on all of {@code routes}. So routes that this would open to
- * strangers are in {@code guarded_routes}, which that release does not read.
+ * @param guardedRoutes further routes, in the reports and files of releases up to 0.8.0
  */
 @RegisterForReflection(ignoreNested = false)
 public record NodeRoutesJson(
@@ -36,7 +35,7 @@ public record NodeRoutesJson(
         Optional<EntryPoints> entryPoints,
         Optional<Long> readTimeoutSeconds,
         List<JsonNode> routes,
-        List<JsonNode> guardedRoutes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> guardedRoutes,
         List<String> closed,
         List<Unshared> home,
         Optional<JsonNode> facts,
@@ -96,27 +95,14 @@ public record NodeRoutesJson(
                 all.plainEdge().map(URI::toString),
                 Optional.of(new EntryPoints(names.secure(), names.plain(), names.certified(), names.redirects())),
                 all.readTimeout().map(Duration::toSeconds),
-                all.routes().stream()
-                        .filter(route -> !isProtected(route))
-                        .<JsonNode>map(RouteJson::write)
-                        .toList(),
-                all.routes().stream()
-                        .filter(NodeRoutesJson::isProtected)
-                        .<JsonNode>map(RouteJson::write)
-                        .toList(),
+                all.routes().stream().<JsonNode>map(RouteJson::write).toList(),
+                List.of(),
                 List.copyOf(all.closed()),
                 all.localOnly().stream().map(Unshared::of).toList(),
                 all.capabilities().map(TraefikCapabilitiesJson::write),
                 Optional.of(all.passthrough())
                         .filter(report -> !report.equals(PassthroughReport.NONE))
                         .map(PassthroughReportJson::write)));
-    }
-
-    private static boolean isProtected(NodeRoute route) {
-        return route.variants().values().stream()
-                .map(OwnerRouter::requirements)
-                .anyMatch(requirements ->
-                        requirements.ownerOnly() || !requirements.repeated().isEmpty());
     }
 
     /** Reads a node's routes; empty if the JSON has none. */

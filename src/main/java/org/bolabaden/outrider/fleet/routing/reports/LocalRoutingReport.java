@@ -19,23 +19,20 @@ import org.bolabaden.outrider.fleet.ownership.NodeExposure;
 public record LocalRoutingReport(
         Optional<NodeRoutes> routes,
         List<PublishedPortService> containers,
-        HostOwnershipTimestampReport ages,
         GoneReport gone,
         HolderReport holders,
         Optional<NodeExposure> exposure) {
 
-    public static final LocalRoutingReport NONE =
-            new LocalRoutingReport(Optional.empty(), List.of(), HostOwnershipTimestampReport.NONE);
+    public static final LocalRoutingReport NONE = new LocalRoutingReport(Optional.empty(), List.of());
 
     /** Returns the report of a node without discovery. */
     public static LocalRoutingReport of(Optional<NodeExposure> exposure) {
-        return new LocalRoutingReport(NONE.routes, NONE.containers, NONE.ages, NONE.gone, NONE.holders, exposure);
+        return new LocalRoutingReport(NONE.routes, NONE.containers, NONE.gone, NONE.holders, exposure);
     }
 
     /** Creates the report of a node that knows of no gone name. */
-    public LocalRoutingReport(
-            Optional<NodeRoutes> routes, List<PublishedPortService> containers, HostOwnershipTimestampReport ages) {
-        this(routes, containers, ages, GoneReport.NONE, HolderReport.EMPTY, Optional.empty());
+    public LocalRoutingReport(Optional<NodeRoutes> routes, List<PublishedPortService> containers) {
+        this(routes, containers, GoneReport.NONE, HolderReport.EMPTY, Optional.empty());
     }
 
     /**
@@ -44,6 +41,6 @@ public record LocalRoutingReport(
      */
     public boolean isNewsAfter(LocalRoutingReport earlier, NodeName self) {
         HolderReport told = holders.withoutLearntSince(earlier.holders, self);
-        return !new LocalRoutingReport(routes, containers, ages, gone, told, exposure).equals(earlier);
+        return !new LocalRoutingReport(routes, containers, gone, told, exposure).equals(earlier);
     }
 }

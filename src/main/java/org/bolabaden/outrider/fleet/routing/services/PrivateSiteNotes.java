@@ -33,7 +33,7 @@ public record PrivateSiteNotes(
     }
 
     /** Returns the sites of a private node, unless its watcher.yaml calls it private. */
-    public Optional<ClosedByDefault> ofNode(NodeName node) {
+    private Optional<ClosedByDefault> ofNode(NodeName node) {
         List<String> sites = publicNodes()
                 .filter(_ -> exposure.at(node)
                         .own()
@@ -58,7 +58,7 @@ public record PrivateSiteNotes(
     }
 
     /** Returns the passthrough names at a node's further entry points that another public node would close to strangers. */
-    public Optional<ClosedByDefault> ofFurtherPorts(NodeName node) {
+    private Optional<ClosedByDefault> ofFurtherPorts(NodeName node) {
         List<PassthroughName> names = Stream.ofNullable(routes.get(node))
                 .map(NodeRoutes::passthrough)
                 .flatMap(report -> report.claims().stream()

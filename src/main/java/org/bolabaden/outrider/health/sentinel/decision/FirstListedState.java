@@ -80,7 +80,7 @@ public record FirstListedState(
     }
 
     /** Returns the state of a service whose backends have all had sessions. */
-    public FirstListedState pooled() {
+    private FirstListedState pooled() {
         return with(LastPrimaryDecision.NONE, new ListedServers(known.first(), Map.of(), true));
     }
 

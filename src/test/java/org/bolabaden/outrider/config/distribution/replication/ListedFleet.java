@@ -88,7 +88,7 @@ final class ListedFleet {
     }
 
     void fetched(ListedNode by, ListedNode from) {
-        assertThat(by.earlier || from.earlier || from.lists(by))
+        assertThat(from.lists(by))
                 .as("%s gives its registry only to listed nodes, not to %s", from, by)
                 .isTrue();
     }

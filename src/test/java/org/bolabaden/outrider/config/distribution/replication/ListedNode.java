@@ -46,8 +46,6 @@ final class ListedNode implements ReplicationPeers {
     final List<Event> events = new ArrayList<>();
     final ConfigurationDirectory files;
     String address;
-    /** A node of an earlier release holds no change of the nodes, admits every caller, and polls without a name. */
-    boolean earlier;
 
     /** The address from which its calls leave, if that is not the one at which it listens. */
     Optional<String> callsFrom = Optional.empty();
@@ -84,7 +82,7 @@ final class ListedNode implements ReplicationPeers {
                     events::add,
                     fleet::now);
             LocalRegistryVersion localVersion = new LocalRegistryVersion(files, state);
-            RegistryChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
+            RegistryChangeGuard guard = fleet.has(Planted.NOTHING_IS_HELD)
                     ? RegistryChangeGuard.NONE
                     : new HarmfulRegistryEditGuard(localVersion, () -> true, membership::known);
             reloader = new RegistryReloader(
@@ -171,9 +169,9 @@ final class ListedNode implements ReplicationPeers {
     }
 
     private PeerAdmission admissionAt(ListedNode asked) {
-        PeerAdmission admission = asked.membership.admit(PeerRequestSender.read(
-                earlier ? null : membership.header(replication.version(), true), callsFrom.orElse(address)));
-        return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? PeerAdmission.LISTED : admission;
+        PeerAdmission admission = asked.membership.admit(
+                PeerRequestSender.read(membership.header(replication.version(), true), callsFrom.orElse(address)));
+        return fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? PeerAdmission.LISTED : admission;
     }
 
     private NodeReport report() {
@@ -187,14 +185,14 @@ final class ListedNode implements ReplicationPeers {
                         LocalDrains.NONE,
                         Map.of(),
                         peers)
-                .withInterfaces(earlier ? Set.of() : membership.ownAddresses())
+                .withInterfaces(membership.ownAddresses())
                 .withRegistryVersion(replication.version());
     }
 
     @Override
     public Map<NodeName, RegistryVersion> versions() {
         Map<NodeName, RegistryVersion> all = new TreeMap<>(membership.versions());
-        if (earlier || fleet.has(Planted.ONLY_POLLED_PEERS_ARE_HEARD)) {
+        if (fleet.has(Planted.ONLY_POLLED_PEERS_ARE_HEARD)) {
             all.keySet().removeAll(membership.fetchable().keySet());
         }
         return all;
@@ -207,7 +205,7 @@ final class ListedNode implements ReplicationPeers {
 
     @Override
     public KnownNodes known() {
-        return earlier ? KnownNodes.NONE : membership.known();
+        return membership.known();
     }
 
     @Override
@@ -222,16 +220,7 @@ final class ListedNode implements ReplicationPeers {
             throw new IOException(admission.refusal());
         }
         fleet.fetched(this, asked);
-        return asked.offered();
-    }
-
-    private String offered() throws IOException {
-        RegistryVersionBundle own = RegistryVersionCodec.read(replication.textForPeer());
-        RegistryVersionAncestry ancestry = earlier
-                ? new RegistryVersionAncestry(own.ancestry().ancestors(), Optional.empty(), false)
-                : own.ancestry();
-        return RegistryVersionCodec.write(
-                new RegistryVersionBundle(own.version(), ancestry, own.source(), own.contents(), own.readers()));
+        return asked.replication.textForPeer();
     }
 
     Registry inForce() {

@@ -296,18 +296,4 @@ class NodeListEditsTest {
         assertThat(fleet.node(2).list()).containsOnlyKeys("node1", "node2");
         assertThat(fleet.node(3).membership().isRemoved()).isTrue();
     }
-
-    @Test
-    void aShortFileOnANodeOfAnEarlierReleaseStaysThereAndAnEditElsewhereFixesIt() throws Exception {
-        fleetOf(3);
-        fleet.node(2).earlier = true;
-        fleet.node(2).start();
-
-        save(2, fleet.without(2, 3));
-        assertThat(fleet.node(1).fault().orElseThrow()).contains("of node2 is rejected: it lacks 2 of 3 nodes");
-        assertThat(fleet.node(1).list()).hasSize(3);
-
-        save(1, fleet.whole + "# right\n");
-        assertThat(fleet.nodes).allMatch(node -> node.list().equals(fleet.rightList()));
-    }
 }

@@ -57,6 +57,5 @@ class SavedRegistryStoreTest {
         assertThat(scratch.resolve("0001/generation.json"))
                 .hasContent(contentOf(first.at().resolve("generation.json").toFile())
                         .replace("}", ",\"one_backend\":true}"));
-        assertThat(first.oneBackend()).isFalse();
     }
 }

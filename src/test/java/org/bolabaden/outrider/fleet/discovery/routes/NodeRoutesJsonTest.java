@@ -41,24 +41,10 @@ class NodeRoutesJsonTest {
     }
 
     @Test
-    void aReleaseThatPassesEverythingOnByHeadersIsNotToldOfRoutesThatNeedTheAddress() {
-        HeaderHopRequirements plugin = HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false);
-        ObjectNode reported = written(at(
-                "10.8.0.1",
-                route("open.example.org"),
-                TestRoutes.needing(route("guarded.example.org"), plugin),
-                TestRoutes.needing(
-                        route("repeated.example.org"), HeaderHopRequirements.repeating("ab12", "a plugin"))));
-
-        assertThat(reported.path("routes").findValuesAsText("host")).containsExactly("open.example.org");
-        assertThat(NodeRoutesJson.read(reported).orElseThrow().routes()).hasSize(3);
-    }
-
-    @Test
     void aRouteThatNeedsTheAddressIsNotForwardedByHeadersBecauseAnEarlierReleaseDidSo() {
         HeaderHopRequirements plugin = HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false);
         ObjectNode reported = written(at("10.8.0.1", TestRoutes.needing(route("shop.example.org"), plugin)));
-        ((ObjectNode) reported.at("/guarded_routes/0/legs/https")).put("excused", true);
+        ((ObjectNode) reported.at("/routes/0/legs/https")).put("excused", true);
 
         HeaderHopRequirements read = TestRoutes.needs(
                 NodeRoutesJson.read(reported).orElseThrow().routes().getFirst());

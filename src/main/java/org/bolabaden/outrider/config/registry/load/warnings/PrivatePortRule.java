@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.config.registry.load.warnings;
 
-import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -17,37 +15,27 @@ import org.bolabaden.outrider.support.cause.ClosedByDefault;
  * A port that does not say {@code public} refuses clients with a public address. This names such ports where {@code
  * haproxy.tcp_bind} does not show that they are meant to be private.
  */
-public final class PrivatePortRule {
+final class PrivatePortRule {
     private static final String TO_OPEN = "To open one, add 'public: true' to its service in services.yaml, or rename"
             + " its label outrider.tcp to outrider.tcp.public.";
 
     private PrivatePortRule() {}
 
     /** Returns the names and ports of the services that do not say {@code public}. */
-    public static Stream<String> privatePorts(Registry registry) {
+    private static Stream<String> privatePorts(Registry registry) {
         return registry.services().values().stream()
                 .filter(service -> service.port().isPresent() && !service.hasPublicPort())
                 .filter(service -> !service.isFollowed())
-                .map(service -> port(service.name().value(), service.port().getAsInt()));
+                .map(service -> service.name() + " (" + service.port().getAsInt() + ")");
     }
 
-    public static String port(String service, int port) {
-        return service + " (" + port + ")";
-    }
-
-    /**
-     * Returns one note for all those ports.
-     *
-     * @param required the addresses that {@code tcp_bind} must have, and that so say nothing about the user's intent
-     */
-    public static Optional<ClosedByDefault> closed(
-            NodeSettings settings, Stream<String> privatePorts, List<InetAddress> required) {
+    /** Returns one note for all those ports. */
+    static Optional<ClosedByDefault> closed(NodeSettings settings, Registry registry) {
         TcpBindAddresses bound = settings.haproxy().tcpBind();
         boolean unset = bound.equals(TcpBindAddresses.ALL);
-        boolean wide = bound.addresses().stream()
-                .anyMatch(
-                        address -> !required.contains(address) && !AddressRange.areWith(address, AddressRange.PRIVATE));
-        String ports = unset || wide ? String.join(", ", privatePorts.distinct().toList()) : "";
+        boolean wide =
+                bound.addresses().stream().anyMatch(address -> !AddressRange.areWith(address, AddressRange.PRIVATE));
+        String ports = unset || wide ? String.join(", ", privatePorts(registry).toList()) : "";
         if (ports.isEmpty()) {
             return Optional.empty();
         }

@@ -13,8 +13,7 @@ public final class SafeDefaults {
 
     public static List<ClosedByDefault> closedIn(NodeSettings settings, Registry registry) {
         List<ClosedByDefault> closed = new ArrayList<>();
-        PrivatePortRule.closed(settings, PrivatePortRule.privatePorts(registry), List.of())
-                .ifPresent(closed::add);
+        PrivatePortRule.closed(settings, registry).ifPresent(closed::add);
         MissingTokenRules.ofPeers(settings, registry).ifPresent(closed::add);
         MissingTokenRules.ofChanges(settings.api()).ifPresent(closed::add);
         closed.addAll(ListedSiteDefaults.closedIn(settings, registry));

@@ -2,10 +2,8 @@ package org.bolabaden.outrider.config.registry.load.warnings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
@@ -50,15 +48,6 @@ class SafeDefaultsTest {
                 .allSatisfy(one -> assertThat(one.line())
                         .contains("db (5432)", "'public: true'", "outrider.tcp.public")
                         .doesNotContain("git"));
-    }
-
-    @Test
-    void theInstallersOwnPublicAddressStopsNoUpgrade() throws Exception {
-        ConfigurationFiles files = files(BUILT_IN, "haproxy: {tcp_bind: [203.0.113.1, 172.17.0.1]}");
-
-        assertThat(PrivatePortRule.closed(
-                        files.read().settings(), Stream.of("db"), List.of(InetAddress.ofLiteral("203.0.113.1"))))
-                .isEmpty();
     }
 
     @Test
