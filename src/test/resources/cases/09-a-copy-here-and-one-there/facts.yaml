@@ -6,8 +6,10 @@
         traefik.http.routers.wiki.rule: Host(`wiki.example.org`)
         traefik.http.routers.wiki.entrypoints: websecure
         traefik.http.routers.wiki.tls: true
+        outrider.copies: pool
     node2/wiki:
       labels:
         traefik.http.routers.wiki.rule: Host(`wiki.example.org`)
         traefik.http.routers.wiki.entrypoints: websecure
         traefik.http.routers.wiki.tls: true
+        outrider.copies: pool

@@ -17,15 +17,9 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
  * A container of a case, as Docker and Traefik list it.
  *
  * @param ports each as {@code PUBLISHED:INSIDE}
- * @param volumes each as {@code NAME:PATH}
  */
-record CaseContainer(
-        NodeName node,
-        String name,
-        Map<String, String> labels,
-        List<String> ports,
-        List<String> volumes,
-        boolean running) {
+record CaseContainer(NodeName node, String name, Map<String, String> labels, List<String> ports, boolean running) {
+
     // Labels may spell a key in any case. Traefik's API has one spelling, and lists where a label has commas.
     private static final List<String> LISTS = List.of("entryPoints", "middlewares");
 
@@ -34,16 +28,11 @@ record CaseContainer(
         Map<String, String> labels = new TreeMap<>();
         definition.at("labels").node().forEachEntry((key, value) -> labels.put(key, value.asText()));
         return new CaseContainer(
-                new NodeName(names[0]),
-                names[1],
-                labels,
-                definition.at("ports").texts(),
-                definition.at("volumes").texts(),
-                true);
+                new NodeName(names[0]), names[1], labels, definition.at("ports").texts(), true);
     }
 
     CaseContainer stopped() {
-        return new CaseContainer(node, name, labels, ports, volumes, false);
+        return new CaseContainer(node, name, labels, ports, false);
     }
 
     boolean publishes(int port) {
@@ -66,15 +55,7 @@ record CaseContainer(
                     .put("PublicPort", Integer.parseInt(numbers[0]))
                     .put("PrivatePort", Integer.parseInt(numbers[1]));
         }
-        for (String volume : volumes) {
-            String[] parts = volume.split(":", 2);
-            entry.withArray("Mounts")
-                    .addObject()
-                    .put("Type", "volume")
-                    .put("Name", parts[0])
-                    .put("Destination", parts[1])
-                    .put("RW", true);
-        }
+
         return entry;
     }
 

@@ -106,6 +106,6 @@ class ContainerStatesTest {
     private static ContainerStates readAgain(String container, KeyedMemoizer<String, ContainerStates.Requester> last)
             throws IOException {
         JsonNode list = json("[" + container + "]");
-        return ContainerStates.read(list, SimulatedDocker.data(list), _ -> MissingNode.getInstance(), _ -> false, last);
+        return ContainerStates.read(list, _ -> MissingNode.getInstance(), _ -> false, last);
     }
 }

@@ -33,12 +33,7 @@ class ContainerTransitionTrackerTest {
                 """.formatted(state, status).getBytes(UTF_8));
         changes.correct(list, NOW);
         changes.listed(list, NOW);
-        return ContainerStates.read(
-                        list,
-                        SimulatedDocker.data(list),
-                        _ -> MissingNode.getInstance(),
-                        changes::wasStopped,
-                        new KeyedMemoizer<>())
+        return ContainerStates.read(list, _ -> MissingNode.getInstance(), changes::wasStopped, new KeyedMemoizer<>())
                 .ofRouter("web@docker", "")
                 .orElseThrow()
                 .kind();

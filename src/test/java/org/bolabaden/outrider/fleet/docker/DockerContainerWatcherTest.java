@@ -9,16 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.endtoend.rig.Mount;
 import org.bolabaden.outrider.endtoend.rig.StandInDocker;
-import org.bolabaden.outrider.endtoend.rig.Volume;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What runs is followed, whatever Docker does. */
 class DockerContainerWatcherTest {
     private static final String REDIS = """
-            [{"Names": ["/cache"], "Labels": {"outrider.tcp": "6379"},
+            [{"Names": ["/cache"], "Labels": {"outrider.tcp": "6379", "outrider.copies": "pool"},
               "Ports": [{"PrivatePort": 6379, "PublicPort": 16379, "Type": "tcp"}]}]
             """;
 
@@ -96,16 +92,14 @@ class DockerContainerWatcherTest {
         docker.tell("{\"Action\":\"kill\",\"Actor\":{\"Attributes\":{\"name\":\"cache\",\"signal\":\"15\"}}}");
 
         await().until(() -> present().isEmpty());
-        assertThat(docker.asked())
-                .containsOnly("GET /_ping", "GET /v1.51/events", "GET /v1.51/containers/json", "GET /v1.51/volumes");
+        assertThat(docker.asked()).containsOnly("GET /_ping", "GET /v1.51/events", "GET /v1.51/containers/json");
     }
 
     @ParameterizedTest
-    @CsvSource({"pool, 3", "pool, ''", "one-at-a-time, 15", "single, 15"})
+    @CsvSource({"pool, 3", "pool, ''", "one-at-a-time, 15", "single, 15", "own-data, 15"})
     void aSignalThatTheProgramMaySurviveTakesNoClientsAway(String copies, String signal) throws IOException {
         await().until(() -> stage.seen().isPresent());
-        docker.runs(REDIS.replace("\"6379\"", "\"6379\", \"outrider.copies\": \"" + copies + "\""))
-                .tell("{\"Action\": \"start\"}");
+        docker.runs(REDIS.replace("pool", copies)).tell("{\"Action\": \"start\"}");
 
         docker.tell(
                 "{\"Action\":\"kill\",\"Actor\":{\"Attributes\":{\"name\":\"cache\",\"signal\":\"" + signal + "\"}}}");
@@ -123,28 +117,6 @@ class DockerContainerWatcherTest {
         docker.runs(REDIS).tell("{\"Action\": \"start\", \"Actor\": {\"Attributes\": {\"name\": \"cache\"}}}");
 
         await().until(() -> heard.contains(List.of("cache")));
-    }
-
-    @Test
-    void aVolumeThatIsMadeAnewIsSeenAlsoIfTheListWasAheadOfItsEvents() {
-        await().until(() -> stage.seen().isPresent());
-        docker.run(docker.container("shop").mounting(Mount.volume("shop_data", "/data")));
-        await().until(() -> madeEmpty().isPresent());
-        Optional<Instant> first = madeEmpty();
-
-        docker.volumes().remove("shop_data");
-        docker.volumes().create(Volume.local("shop_data"));
-        docker.tell("{\"Action\":\"start\",\"timeNano\":1,\"Actor\":{\"Attributes\":{\"name\":\"shop\"}}}");
-
-        await().untilAsserted(() -> assertThat(madeEmpty()).isPresent().isNotEqualTo(first));
-    }
-
-    private Optional<Instant> madeEmpty() {
-        return stage.seen().stream()
-                .flatMap(seen -> seen.running().stream())
-                .flatMap(container -> container.data().mounts().stream())
-                .flatMap(mount -> mount.madeEmpty().stream())
-                .findFirst();
     }
 
     @Test

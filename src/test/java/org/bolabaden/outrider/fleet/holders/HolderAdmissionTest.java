@@ -30,7 +30,7 @@ class HolderAdmissionTest {
                 ClaimedPlace.route(site + ".example.org", rule(site)),
                 term,
                 new ApplicationCopyId(node, new ApplicationId(site + "@docker", Optional.of(site))),
-                CopyPolicy.OWN_DATA,
+                CopyPolicy.ONE_PROJECT,
                 HolderRecord.State.HOLDS);
     }
 
@@ -57,8 +57,7 @@ class HolderAdmissionTest {
                         site + "@docker",
                         rule(site),
                         site,
-                        CopyPolicy.OWN_DATA,
-                        OwnData.NONE));
+                        CopyPolicy.ONE_PROJECT));
     }
 
     @Test

@@ -67,4 +67,9 @@ public final class SimulatedDecisions {
                 .events(before.discovered(), before.previous())
                 .toList();
     }
+
+    /** Returns true while the node waits for a turn to pass on. */
+    public static boolean isSwitching(RoutingDecision decision) {
+        return decision.previous().holders.handovers().areUnderWay();
+    }
 }

@@ -18,8 +18,7 @@ final class Database {
     final int published;
     String service = "db";
     String copies;
-    /** The name of its volume; empty if Docker tells of none. */
-    String volume;
+    int replica = 1;
 
     String ports = "5432,9187";
     boolean runs = true;
@@ -35,8 +34,7 @@ final class Database {
         this.host = host;
         this.project = project;
         this.copies = copies;
-        // A renamed project, which has an x more, keeps its volume.
-        this.volume = copies.equals(UNLABELLED) ? project.replaceFirst("x+$", "") + "_data" : "";
+
         this.published = published;
     }
 
@@ -61,7 +59,7 @@ final class Database {
         if (onlyCreated) {
             entry.put("State", "created").put("Status", "Created");
         }
-        entry.putArray("Names").add("/" + project + (oneOff ? "-db-run" : "-db-1"));
+        entry.putArray("Names").add("/" + project + (oneOff ? "-db-run" : "-db-" + replica));
         ObjectNode labels = entry.putObject("Labels")
                 .put("com.docker.compose.project", project)
                 .put("com.docker.compose.service", service)
@@ -72,14 +70,7 @@ final class Database {
                 labels.put("outrider.copies", copies);
             }
         }
-        if (!volume.isEmpty()) {
-            entry.putArray("Mounts")
-                    .addObject()
-                    .put("Type", "volume")
-                    .put("Name", volume)
-                    .put("Destination", "/data")
-                    .put("RW", true);
-        }
+
         if (hasSite) {
             labels.put("outrider.http", "shop.example.org:9187");
         }

@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Nodes with databases, the links between them, and the time. A seed chooses the order of all their steps. */
 final class DatabaseFleet {
     private static final int MAX_ROUNDS = 100;
+    private static final int MAX_PAUSE = 30;
 
     final List<DatabaseHost> hosts;
     final HolderFault planted;
@@ -102,8 +104,19 @@ final class DatabaseFleet {
         settle();
     }
 
+    /** Lets the nodes come to rest, which includes the pause between two turns. */
     void settle() {
         assertThat(rounds(MAX_ROUNDS)).as("the nodes come to rest").isTrue();
+        for (int second = 0; second < MAX_PAUSE && isSwitching(); second++) {
+            now = now.plusSeconds(1);
+            assertThat(rounds(MAX_ROUNDS)).as("the nodes come to rest").isTrue();
+        }
+        assertThat(isSwitching()).as("a turn is still passing on").isFalse();
+    }
+
+    private boolean isSwitching() {
+        return hosts.stream()
+                .anyMatch(host -> host.outrider.isPresent() && SimulatedDecisions.isSwitching(host.decided()));
     }
 
     /** Runs each step of each node at most that often, and returns true if the nodes have come to rest. */

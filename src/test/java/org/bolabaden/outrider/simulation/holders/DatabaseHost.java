@@ -16,7 +16,6 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -37,7 +36,7 @@ import org.bolabaden.outrider.support.observe.Event;
 final class DatabaseHost {
     final String address;
     final List<Database> containers = new ArrayList<>();
-    final SimulatedDocker docker = new SimulatedDocker();
+
     NodeName name;
     Configuration files;
     boolean on = true;
@@ -91,18 +90,6 @@ final class DatabaseHost {
 
     Instant now() {
         return fleet.now.plus(clockError);
-    }
-
-    void createVolume(String volume) {
-        docker.createVolume(volume, now());
-    }
-
-    void removeVolume(String volume) {
-        docker.removeVolume(volume);
-    }
-
-    void copyInto(String volume) {
-        docker.copyInto(volume, now());
     }
 
     void startOutrider() {

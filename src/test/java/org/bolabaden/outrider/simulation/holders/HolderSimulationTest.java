@@ -33,12 +33,12 @@ class HolderSimulationTest {
     }
 
     @Test
-    void withAVolumeAndNoLabelEveryWriteReachesTheRightDatabaseOrNone() {
+    void withoutALabelEveryWriteReachesTheRightDatabaseOrNone() {
         assertNoFailure((seed, fault) -> WritingClients.failure(seed, fault, Database.UNLABELLED));
     }
 
     @Test
-    void aLoneContainerWithAVolumeHasClientsWithin45Seconds() {
+    void aNameThatNeverHadTwoProjectsAtOnceIsServedWheneverOneRuns() {
         assertNoFailure((seed, fault) ->
                 OnlyCopy.failure(seed, fault, List.of(Database.UNLABELLED, Database.UNLABELLED, "single", "pool")));
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneNote;
 import org.bolabaden.outrider.fleet.gone.GoneNotes;
@@ -164,7 +165,7 @@ class HoldersTest {
     }
 
     @Test
-    void twoNodesThatBootTogetherWaitForTheThirdWhichKnowsBetter() {
+    void twoNodesThatBootTogetherOutvoteAThirdThatIsCutOffAndTheTwoCopiesAreAnError() {
         up(1, "shop", SINGLE);
         node(1).powerOff();
         node(2).powerOff();
@@ -173,8 +174,49 @@ class HoldersTest {
         fleet.cutOff(node(3));
         node(1).powerOn();
         node(2).powerOn();
+        assertThat(writes()).containsExactly("shop@node1", "shop@node1", "shop@node3");
 
-        assertThat(writes()).containsExactly("", "", "shop@node3");
+        fleet.mend();
+        assertThat(writes()).containsOnly("shop@node3");
+        assertThat(fleet.hosts).allMatch(host -> host.reports(CauseKind.TWO_COPIES));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void noStepOfADrainOrASwitchBackHasTwoWriters(long seed) {
+        fleet = new DatabaseFleet(
+                3,
+                seed,
+                HolderFault.NONE,
+                all -> assertThat(all.hosts.stream()
+                                .flatMap(host ->
+                                        Stream.of(5432, Database.SITE).flatMap(door -> host.write(door).stream()))
+                                .distinct())
+                        .hasSizeLessThan(2));
+        Database first = up(1, "shop", IN_TURN);
+        first.hasSite = true;
+        up(2, "shop", IN_TURN).hasSite = true;
+        fleet.settle();
+
+        fleet.drain(node(1), false);
+        assertThat(writes()).containsOnly("shop@node2");
+        fleet.mend();
+        assertThat(writes()).containsOnly("shop@node1");
+        first.runs = false;
+        assertThat(writes()).containsOnly("shop@node2");
+        first.runs = true;
+        assertThat(writes(Database.SITE)).containsOnly("shop@node1");
+    }
+
+    @Test
+    void aFailoverFromAStoppedCopyHasNoPause() {
+        Database first = up(1, "shop", IN_TURN);
+        Database second = up(2, "shop", IN_TURN);
+
+        first.runs = false;
+        fleet.rounds(100);
+
+        assertThat(node(3).write(5432)).containsExactly(second);
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.bolabaden.outrider.fleet.discovery.connectivity.HopProbeSnapshot;
 import org.bolabaden.outrider.fleet.discovery.connectivity.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughObservedState;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
+import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holders.HolderRecord;
 import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.holders.PeerHolderReports;
@@ -106,7 +107,6 @@ final class HostOutrider {
                 one.state(),
                 Set.of(),
                 one.names(),
-                one.data(),
                 one.turn()));
         return new StoredHolders(
                 stored.knowledge(), stored.waits(), all, List.of(), stored.ranks(), stored.addresses());
@@ -148,7 +148,7 @@ final class HostOutrider {
         }
         Optional<LocalPublishedServices> before = docker;
         try {
-            docker = Optional.of(host.docker.listedWithHistory(list));
+            docker = Optional.of(SimulatedDocker.listed(list));
         } catch (IOException noList) {
             throw new UncheckedIOException(noList);
         }

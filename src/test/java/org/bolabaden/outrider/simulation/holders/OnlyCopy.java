@@ -139,7 +139,7 @@ final class OnlyCopy {
         fleet.settle();
         fleet.down(only);
         fleet.settle();
-        target.copyInto(only.volume);
+
         betweenSteps();
         if (created.isEmpty()) {
             up(target, only.project, only.copies);

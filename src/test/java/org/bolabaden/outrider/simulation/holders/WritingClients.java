@@ -302,7 +302,7 @@ final class WritingClients {
                         .noneMatch(one -> one.host == host && one.project.equals(project) && !moved.contains(one));
         moved.add(withData);
         takeDown();
-        host.copyInto(withData.volume);
+
         withData = up(host, project);
         fleet.rounds(random.nextInt(8));
         fleet.mend();

@@ -6,16 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.docker.Container;
 
-/** The containers that can be started. All ask for {@link #HOST} or for {@link #PORT}, so that they compete. */
+/** The containers that can be started. All ask for {@link #HOST} or for {@link #PORT}, so that they compete. Each says what its copies are, so the rules for names decide. */
 enum Image {
-    OPEN(Label.HTTP_ROUTER, false, ""),
+    OPEN(Label.HTTP_ROUTER, false, "middlewares: [pool]"),
     ONE_AT_A_TIME(Label.HTTP_ROUTER, false, "middlewares: [one]"),
-    LOGIN(Label.HTTP_ROUTER, true, "middlewares: [login]"),
+    LOGIN(Label.HTTP_ROUTER, true, "middlewares: [login, pool]"),
     LOGIN_ONE_AT_A_TIME(Label.HTTP_ROUTER, true, "middlewares: [login, one]"),
-    ADDRESS_LIST(Label.HTTP_ROUTER, true, "middlewares: [office]"),
+    ADDRESS_LIST(Label.HTTP_ROUTER, true, "middlewares: [office, pool]"),
     LOGIN_AT_PATH(
-            Label.HTTP_ROUTER, true, "middlewares: [login], rule: 'Host(`app.example.org`) && PathPrefix(`/admin`)'"),
-    CLIENT_CERTIFICATE(Label.CLIENT_CERTIFICATE, true, "tls: {options: staff@file}"),
+            Label.HTTP_ROUTER,
+            true,
+            "middlewares: [login, pool], rule: 'Host(`app.example.org`) && PathPrefix(`/admin`)'"),
+    CLIENT_CERTIFICATE(Label.CLIENT_CERTIFICATE, true, "middlewares: [pool], tls: {options: staff@file}"),
     TCP_OPEN(Label.TCP_ROUTER, false, ""),
     TCP_ADDRESS_LIST(Label.TCP_ROUTER, true, "middlewares: [office]"),
     PUBLISHED_SITE(Label.OUTRIDER_HTTP, false, ""),
@@ -73,7 +75,7 @@ enum Image {
     /** Returns the container as Docker lists it, with Outrider's own labels. */
     Container listed() {
         Map<String, String> labels = switch (label) {
-            case OUTRIDER_HTTP -> Map.of("outrider.http", HOST);
+            case OUTRIDER_HTTP -> Map.of("outrider.http", HOST, "outrider.copies", "pool");
             case OUTRIDER_TCP ->
                 Map.of(
                         "outrider.tcp",
@@ -82,7 +84,13 @@ enum Image {
                         this == SHOP_DATABASE ? "one-at-a-time" : "pool",
                         "com.docker.compose.project",
                         containerName());
-            case HTTP_ROUTER, CLIENT_CERTIFICATE, TCP_ROUTER -> Map.of();
+            case TCP_ROUTER ->
+                Map.of(
+                        "traefik.tcp.routers." + containerName() + ".rule",
+                        "HostSNI(`" + HOST + "`)",
+                        "outrider.copies",
+                        "pool");
+            case HTTP_ROUTER, CLIENT_CERTIFICATE -> Map.of();
         };
         return new Container(
                 label == Label.OUTRIDER_TCP ? "db" : containerName(),

@@ -26,6 +26,7 @@ final class TraefikLabels {
     private static final List<JsonNode> HTTP_MIDDLEWARES = list("""
             {name: login@docker, basicAuth: {users: [staff]}},
             {name: office@docker, ipAllowList: {sourceRange: [198.51.100.0/24, 10.8.0.0/24]}},
+            {name: pool@docker, headers: {customRequestHeaders: {X-Outrider-Copies: pool}}},
             {name: one@docker, headers: {customRequestHeaders: {X-Outrider-Copies: one-at-a-time}}}""");
     private static final List<JsonNode> TCP_MIDDLEWARES =
             list("{name: office@docker, ipAllowList: {sourceRange: [198.51.100.0/24]}}");

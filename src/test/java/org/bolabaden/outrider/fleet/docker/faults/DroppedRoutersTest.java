@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.LabelSpellChecker;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -35,8 +34,7 @@ class DroppedRoutersTest {
         Map<String, String> all = Stream.of(labels)
                 .map(label -> label.split("=", 2))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
-        return new Container(
-                name, name, "image", all, ports, false, Optional.empty(), Optional.empty(), health, OwnData.NONE);
+        return new Container(name, name, "image", all, ports, false, Optional.empty(), Optional.empty(), health);
     }
 
     private static List<SiteRequestPathFault> faults(List<Container> served, Container... dropped) {

@@ -101,33 +101,6 @@ class ContainerConflictResolverTest {
     }
 
     @Test
-    void aSecondCopyWithoutAWordIsAPoolToTellOfButAMovedOneIsNot() throws IOException {
-        runs("node1", db("shop", "5432", 15432));
-        runs("node2", db("shop", "5432", 15432));
-
-        assertThat(Contests.of(Registry.EMPTY, published, nodes).undeclaredPools())
-                .singleElement()
-                .satisfies(pool -> {
-                    assertThat(pool.description()).isEqualTo("the copies on node1, node2 share the traffic of db");
-                    assertThat(pool.remedy()).contains("outrider.copies=single");
-                });
-
-        runs(
-                "node2",
-                db("shop", "5432", 15432)
-                        .replace("\"outrider.tcp", "\"outrider.copies\": \"one-at-a-time\", \"outrider.tcp"));
-
-        assertThat(Contests.of(Registry.EMPTY, published, nodes).undeclaredPools())
-                .isEmpty();
-
-        runs("node1");
-        runs("node2", db("shop", "5432", 15432));
-
-        assertThat(Contests.of(Registry.EMPTY, published, nodes).undeclaredPools())
-                .isEmpty();
-    }
-
-    @Test
     void aProjectThatChangesItsPortIsServedAtOnce() throws IOException {
         runs("node1", db("store", "5432", 25432));
         assertThat(services()).containsExactly("5432 [db/node1:25432]");

@@ -24,7 +24,6 @@ import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,8 +247,7 @@ class ContainerServiceRegistrarTest {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Container.Health.RESTARTING,
-                OwnData.NONE);
+                Container.Health.RESTARTING);
 
         assertThat(OutriderLabels.read(List.of(restarting)).notReached()).isEmpty();
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who takes the writes of each node's client, if no label says what the copies are. */
 @Tag("slow")
-class OwnDataHoldersTest {
+class UnlabelledHoldersTest {
     private static final String NONE = "";
 
     private final DatabaseFleet fleet = new DatabaseFleet(3, 1, HolderFault.NONE, _ -> {});
@@ -33,14 +33,9 @@ class OwnDataHoldersTest {
         return fleet.hosts.get(number - 1);
     }
 
-    /** Does what {@code docker compose up -d} does, which makes the volume unless it is there. */
-    private Database up(int node, String project, String volume) {
+    private Database up(int node, String project) {
         fleet.settle();
-        if (!volume.isEmpty()) {
-            node(node).createVolume(volume);
-        }
         Database container = fleet.up(node(node), project, Database.UNLABELLED);
-        container.volume = volume;
         container.ports = "5432";
         container.hasSite = true;
         fleet.settle();
@@ -69,21 +64,17 @@ class OwnDataHoldersTest {
         fleet.settle();
     }
 
-    private void restartOutriders() {
-        fleet.hosts.forEach(DatabaseHost::startOutrider);
-    }
-
     @Test
-    void aSecondCopyGetsNoWriteAlsoWhileTheFirstIsStoppedAndEveryNodeNamesTheMount() {
-        Database first = up(1, "shop", "shop_data");
-        up(2, "shop", "shop_data");
+    void aSecondCopyGetsNoWriteAlsoWhileTheFirstIsStoppedAndEveryNodeNamesBothWaysOut() {
+        Database first = up(1, "shop");
+        up(2, "shop");
 
         assertThat(writes()).containsOnly("shop@node1");
         assertThat(fleet.hosts)
                 .allSatisfy(host -> assertThat(host.causes())
                         .isNotEmpty()
-                        .allSatisfy(cause -> assertThat(cause.why())
-                                .contains("the volume shop_data at /data", "outrider.copies=pool")));
+                        .allSatisfy(cause ->
+                                assertThat(cause.why()).contains("outrider.copies=pool", "'outrider forget ")));
         first.runs = false;
         assertThat(writes()).containsOnly(NONE);
     }
@@ -101,7 +92,7 @@ class OwnDataHoldersTest {
 
     @Test
     void aNewHolderIsAnnouncedByItsOwnNodeAloneAndItsEndByAll() {
-        up(1, "shop", "shop_data");
+        up(1, "shop");
 
         assertThat(withNewsAfter(() -> {
                     Database blog = fleet.up(node(2), "blog", Database.UNLABELLED);
@@ -133,7 +124,7 @@ class OwnDataHoldersTest {
 
     @Test
     void aBootIsConfirmedByAPeerUntilTheHolderIsGivenUp() {
-        up(1, "shop", "shop_data");
+        up(1, "shop");
         node(1).powerOff();
         fleet.pass(Duration.ofMinutes(1));
 
@@ -147,7 +138,7 @@ class OwnDataHoldersTest {
     void onlyANewPlaceMayBeToldBeforeItIsSaved() {
         fleet.settle();
         StoredHolders none = node(1).saved.holders();
-        Database first = up(1, "shop", "shop_data");
+        Database first = up(1, "shop");
         StoredHolders held = node(1).saved.holders();
         down(first);
 
@@ -159,8 +150,8 @@ class OwnDataHoldersTest {
 
     @Test
     void theCopiesShareOnceEachSaysPool() {
-        Database first = up(1, "shop", "shop_cache");
-        Database second = up(2, "shop", "shop_cache");
+        Database first = up(1, "shop");
+        Database second = up(2, "shop");
 
         second.copies = "pool";
         assertThat(writes()).containsOnly("shop@node1");
@@ -170,123 +161,108 @@ class OwnDataHoldersTest {
 
     @Test
     void anUpdateAndARenameKeepTheClients() {
-        down(up(1, "shop", "shop_data"));
-        Database updated = up(1, "shop", "shop_data");
+        down(up(1, "shop"));
+        Database updated = up(1, "shop");
         assertThat(writes()).containsOnly("shop@node1");
 
         down(updated);
-        up(1, "store", "shop_data");
+        up(1, "store");
         assertThat(writes()).containsOnly("store@node1");
     }
 
     @Test
     void aMoveThereAndBackNeedsNoCommand() {
-        Database container = up(1, "shop", "shop_data");
+        Database container = up(1, "shop");
         for (int target : List.of(2, 1)) {
-            node(target).createVolume("shop_data");
+
             down(container);
-            node(target).copyInto("shop_data");
-            container = up(target, "shop", "shop_data");
+
+            container = up(target, "shop");
 
             assertThat(writes()).containsOnly("shop@node" + target);
         }
     }
 
     @Test
-    void aVolumeThatAnEarlierMoveHasLeftBehindGetsNoWrite() {
-        Database container = up(1, "shop", "shop_data");
-        for (int target : List.of(2, 3)) {
-            node(target).createVolume("shop_data");
-            down(container);
-            node(target).copyInto("shop_data");
-            container = up(target, "shop", "shop_data");
-        }
-        down(container);
-
-        up(2, "shop", "shop_data");
-
-        assertThat(writes()).containsOnly(NONE);
-    }
-
-    @Test
-    void aVolumeOfTheSameNameThatNoOutriderHasSeenComeGetsNoWriteOnAnotherNode() {
-        down(up(1, "shop", "shop_data"));
-
-        Database second = fleet.up(node(2), "shop", Database.UNLABELLED);
-        second.volume = "shop_data";
+    void theReplicasOfOneProjectShareTheClients() {
+        Database first = up(1, "shop");
+        Database second = fleet.up(node(1), "shop", Database.UNLABELLED);
+        second.replica = 2;
         second.ports = "5432";
         second.hasSite = true;
 
-        assertThat(writes()).containsOnly(NONE);
-        forget(3);
-        assertThat(writes()).containsOnly("shop@node2");
+        assertThat(writes()).containsOnly("shop@node1 and shop@node1");
+        assertThat(node(2).causes()).isEmpty();
+        down(first);
+        assertThat(writes()).containsOnly("shop@node1");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void aVolumeThatHasWaitedForItsContainerAndThatNobodyHasFilledGetsNoWrite(int target) {
-        down(up(1, "shop", "shop_data"));
-        node(1).removeVolume("shop_data");
-        node(target).createVolume("shop_data");
-        fleet.pass(Duration.ofMinutes(1));
-
-        up(target, "shop", "shop_data");
-
+    void aProjectThatRanBesideTheHolderInheritsOnlyByForget(int node) {
+        Database holder = up(1, "shop");
+        down(up(node, "copy"));
+        Database updated = up(node, "copy");
+        down(holder);
+        updated.runs = false;
+        fleet.settle();
+        fleet.hosts.forEach(DatabaseHost::startOutrider);
+        updated.runs = true;
+        fleet.pass(Duration.ofHours(1));
         assertThat(writes()).containsOnly(NONE);
-        forget(3);
-        assertThat(writes()).containsOnly("shop@node" + target);
+
+        node(3).forget("5432");
+        node(3).forget("shop.example.org");
+        assertThat(writes()).containsOnly(updated.toString());
     }
 
     @Test
-    void aRenameWithACopyOfTheVolumeNeedsNoCommand() {
-        down(up(1, "shop", "shop_data"));
-        node(1).createVolume("store_data");
-        node(1).copyInto("store_data");
-        up(1, "store", "store_data");
+    void aProjectWithoutTheLabelDoesNotJoinAPoolOnItsNode() {
+        Database blue = up(1, "blue");
+        blue.copies = "pool";
+        Database green = up(1, "green");
+        assertThat(node(2).write(Database.SITE)).containsExactly(blue);
 
-        assertThat(writes()).containsOnly("store@node1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"made anew", "renamed", "moved without its data", "replaced in one step"})
-    void anEmptyVolumeGetsNoWriteUntilTheOperatorSaysSo(String how) {
-        Database first = up(1, "shop", "shop_data");
-        fleet.pass(Duration.ofMinutes(1));
-        Database empty = first;
-        if (how.equals("replaced in one step")) {
-            node(1).createVolume("shop_other");
-            first.volume = "shop_other";
-        } else {
-            down(first);
-            node(1).removeVolume("shop_data");
-            empty = switch (how) {
-                case "made anew" -> up(1, "shop", "shop_data");
-                case "renamed" -> up(1, "store", "store_data");
-                default -> up(2, "shop", "shop_data");
-            };
-        }
-        assertThat(writes()).containsOnly(NONE);
-
-        restartOutriders();
-        down(empty);
-        empty.host.containers.add(empty);
-        fleet.pass(Duration.ofMinutes(11));
-        assertThat(writes()).containsOnly(NONE);
-        assertThat(node(3).causes())
-                .anySatisfy(cause -> assertThat(cause.title() + cause.why() + cause.next())
-                        .contains("lacks its data", "the volume shop_data at /data", "'outrider forget db'"));
-
-        forget(3);
-        assertThat(writes()).containsOnly(empty.toString());
-        assertThat(node(3).causes()).isEmpty();
+        green.copies = "pool";
+        fleet.settle();
+        assertThat(node(2).write(Database.SITE)).containsExactlyInAnyOrder(blue, green);
     }
 
     @Test
-    void goingBackToTheEarlierVolumeNeedsNoCommand() {
-        down(up(1, "shop", "shop_data"));
-        down(up(1, "store", "store_data"));
-        up(1, "shop", "shop_data");
+    void theLastRunningCopyOfAPoolKeepsItsClientsWhenItLosesItsLabel() {
+        Database first = up(1, "shop");
+        first.copies = "pool";
+        Database second = fleet.up(node(2), "shop", "pool");
+        second.ports = "5432";
+        second.hasSite = true;
+        fleet.settle();
+        first.runs = false;
+        fleet.settle();
+
+        second.copies = Database.UNLABELLED;
+
+        assertThat(writes()).containsOnly("shop@node2");
+    }
+
+    @Test
+    void theWordOfEarlierReleasesCountsAsNoLabel() {
+        up(1, "shop").copies = "own-data";
+        up(2, "shop");
 
         assertThat(writes()).containsOnly("shop@node1");
+    }
+
+    @Test
+    void afterAPowerCutTwoOfThreeNodesServeWithoutWaiting() {
+        Database shop = up(1, "shop");
+        fleet.hosts.forEach(DatabaseHost::powerOff);
+        node(1).powerOn();
+        assertThat(writes()).containsOnly(NONE);
+
+        node(2).powerOn();
+        fleet.settle();
+
+        assertThat(List.of(node(1), node(2)))
+                .allSatisfy(host -> assertThat(host.write(Database.SITE)).containsExactly(shop));
     }
 }

@@ -1,4 +1,4 @@
-# The first copy may keep its data in the container itself, so a newer copy does not displace it by a volume.
+# The first copy may have data that the newer one lacks, so the newer one's label does not make them a pool.
 - started:
     node2/notes:
       labels:
@@ -8,9 +8,9 @@
         traefik.http.routers.notes.tls: true
 - started:
     node1/notes:
-      volumes: ["notes_data:/data"]
       labels:
         com.docker.compose.project: notes
         traefik.http.routers.notes.rule: Host(`notes.example.org`)
         traefik.http.routers.notes.entrypoints: websecure
         traefik.http.routers.notes.tls: true
+        outrider.copies: pool

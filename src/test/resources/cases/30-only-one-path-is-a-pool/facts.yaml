@@ -1,4 +1,4 @@
-# The pages have no data, and stay a pool beside the API that has.
+# The pages say that they are a pool. That does not hold for the API at the same host, which has no label.
 - started:
     node2/pages:
       labels:
@@ -6,8 +6,8 @@
         traefik.http.routers.pages.rule: Host(`shop.example.org`)
         traefik.http.routers.pages.entrypoints: websecure
         traefik.http.routers.pages.tls: true
+        outrider.copies: pool
     node2/api:
-      volumes: ["shop_data:/data"]
       labels:
         com.docker.compose.project: shop
         traefik.http.routers.api.rule: Host(`shop.example.org`) && PathPrefix(`/api`)
@@ -20,8 +20,8 @@
         traefik.http.routers.pages.rule: Host(`shop.example.org`)
         traefik.http.routers.pages.entrypoints: websecure
         traefik.http.routers.pages.tls: true
+        outrider.copies: pool
     node1/api:
-      volumes: ["shop_data:/data"]
       labels:
         com.docker.compose.project: shop
         traefik.http.routers.api.rule: Host(`shop.example.org`) && PathPrefix(`/api`)

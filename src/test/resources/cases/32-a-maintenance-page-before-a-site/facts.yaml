@@ -1,7 +1,6 @@
-# Another application without data is no second copy. Its higher priority gives it the clients, as on one host.
+# Another application that says pool is no second copy. Its higher priority gives it the clients, as on one host.
 - started:
     node2/notes:
-      volumes: ["notes_data:/data"]
       labels:
         com.docker.compose.project: notes
         traefik.http.routers.notes.rule: Host(`notes.example.org`)
@@ -14,4 +13,5 @@
         traefik.http.routers.sorry.rule: Host(`notes.example.org`)
         traefik.http.routers.sorry.entrypoints: websecure
         traefik.http.routers.sorry.tls: true
+        outrider.copies: pool
         traefik.http.routers.sorry.priority: 1000

@@ -1,17 +1,19 @@
-# No label says what the copies are. The first has a volume, so this node's own copy gets no client.
+# A header says that the copies are a pool, as it must on a node that does not read Docker.
 - started:
     node2/notes:
-      volumes: ["notes_data:/data"]
       labels:
         com.docker.compose.project: notes
         traefik.http.routers.notes.rule: Host(`notes.example.org`)
         traefik.http.routers.notes.entrypoints: websecure
         traefik.http.routers.notes.tls: true
+        traefik.http.routers.notes.middlewares: pool@docker
+        traefik.http.middlewares.pool.headers.customRequestHeaders.X-Outrider-Copies: pool
 - started:
     node1/notes:
-      volumes: ["notes_data:/data"]
       labels:
         com.docker.compose.project: notes
         traefik.http.routers.notes.rule: Host(`notes.example.org`)
         traefik.http.routers.notes.entrypoints: websecure
         traefik.http.routers.notes.tls: true
+        traefik.http.routers.notes.middlewares: pool@docker
+        traefik.http.middlewares.pool.headers.customRequestHeaders.X-Outrider-Copies: pool
