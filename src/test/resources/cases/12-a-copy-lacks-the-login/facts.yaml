@@ -5,6 +5,7 @@
         traefik.http.routers.wiki.rule: Host(`wiki.example.org`)
         traefik.http.routers.wiki.entrypoints: websecure
         traefik.http.routers.wiki.tls: true
+        outrider.copies: pool
         traefik.http.routers.wiki.middlewares: login
         traefik.http.middlewares.login.basicauth.usersfile: /etc/traefik/users
 - started:
@@ -13,3 +14,4 @@
         traefik.http.routers.wiki.rule: Host(`wiki.example.org`)
         traefik.http.routers.wiki.entrypoints: websecure
         traefik.http.routers.wiki.tls: true
+        outrider.copies: pool

@@ -5,11 +5,13 @@
         traefik.http.routers.shop.rule: Host(`shop.example.org`)
         traefik.http.routers.shop.entrypoints: websecure
         traefik.http.routers.shop.tls: true
+        outrider.copies: pool
     node3/shop:
       labels:
         traefik.http.routers.shop.rule: Host(`shop.example.org`)
         traefik.http.routers.shop.entrypoints: websecure
         traefik.http.routers.shop.tls: true
+        outrider.copies: pool
     node2/wiki:
       labels:
         traefik.http.routers.wiki.rule: Host(`wiki.example.org`)

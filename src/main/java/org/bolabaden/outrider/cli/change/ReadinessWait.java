@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.cli.change;
 
+import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -241,9 +242,10 @@ final class ReadinessWait {
         }
     }
 
-    private static String fault(List<ServiceJson.Backend> present, Map<String, String> pages) {
+    private String fault(List<ServiceJson.Backend> present, Map<String, String> pages) {
         if (present.stream().allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))) {
-            return "its container has exited, or lacks its Traefik labels";
+            return RefusedCopies.first(sidecar, subject -> target.names().stream().anyMatch(name -> subject.startsWith(SiteTitle.hostOf(name) + " ")))
+.orElse("its container has exited, or lacks its Traefik labels");
         }
         String checks = present.stream()
                 .flatMap(backend -> backend.lastCheck().stream())
