@@ -125,11 +125,7 @@ public interface BackendsReceivingTraffic {
      * @param out why the proxy itself has taken it out; empty: it has not
      * @param doubted whether the proxy checks it, and the last check has failed or the first is still to come
      */
-    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights, boolean doubted) {
-        public Server(boolean serving, Optional<Out> out, Optional<Weights> weights) {
-            this(serving, out, weights, false);
-        }
-    }
+    record Server(boolean serving, Optional<Out> out, Optional<Weights> weights, boolean doubted) {}
 
     /**
      * A server as a dry run leaves it in the proxy.

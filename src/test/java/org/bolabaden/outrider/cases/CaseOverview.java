@@ -110,7 +110,7 @@ record CaseOverview(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, 
 
     private DiagnosedCauses causes(Plan plan) {
         if (node.routing().discovered().isEmpty()) {
-            return DiagnosedCauses.NONE;
+            return new DiagnosedCauses(List.of(), List.of(), Map.of());
         }
         List<OverviewInput.OfName> labels = fleet.stream()
                 .flatMap(owner -> SimulatedDecisions.labelFaults(owner.routing()).stream()

@@ -29,7 +29,7 @@ class DamageIT {
     })
     void aNameWhoseClientsFailIsNotWellAndThePhoneIsTold(Way way, String changes, @TempDir Path directory)
             throws IOException {
-        try (Rig rig = way.start(directory, false)) {
+        try (Rig rig = way.start(directory)) {
             List<Damage> all = rig.damages.matching(changes);
 
             List<Round> rounds = all.stream()

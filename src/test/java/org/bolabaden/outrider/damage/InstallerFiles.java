@@ -54,7 +54,6 @@ final class InstallerFiles {
         startApplications(rig.damages, fleet.node(1), fleet.node(2));
         for (FleetNode node : fleet.nodes()) {
             Rig.instrument(node.installed().watcher().path());
-            node.outrider().program(rig.outrider());
         }
         fleet.start();
         for (FleetNode node : fleet.nodes()) {

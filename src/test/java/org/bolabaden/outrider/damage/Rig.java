@@ -38,26 +38,13 @@ final class Rig implements AutoCloseable {
     private final Map<FleetNode, Sampler<Said>> overviews = new HashMap<>();
     private final List<NamespaceSockets> sockets = new ArrayList<>();
 
-    private final boolean finders;
-
-    /**
-     * @param finders false to switch off Outrider's finders of causes, so that its evidence alone must show a failure
-     */
-    Rig(Path directory, List<String> nodes, boolean finders) throws IOException {
-        this.finders = finders;
+    Rig(Path directory, List<String> nodes) throws IOException {
         fleet = new Fleet(Files.createDirectories(directory), nodes);
         fleet.nodes().forEach(phone::listenAt);
     }
 
-    /** The build under test. */
-    List<String> outrider() {
-        List<String> command = new ArrayList<>(Artefact.command());
-        command.add(1, "-Doutrider.finders=" + (finders ? "on" : "off"));
-        return command;
-    }
-
     /**
-     * The same for a root whom the modes of files bind. It runs a copy, since the build may lie in a closed home
+     * Returns the command of the build under test for a root whom the modes of files bind. It runs a copy, since the build may lie in a closed home
      * directory.
      */
     List<String> outriderBoundByModes() {
@@ -72,7 +59,7 @@ final class Rig implements AutoCloseable {
                                 "setpriv",
                                 "--inh-caps=-all",
                                 "--bounding-set=-all"),
-                        outrider().stream().map(word -> word.replace(original.toString(), copy.toString())))
+                        Artefact.command().stream().map(word -> word.replace(original.toString(), copy.toString())))
                 .toList();
     }
 

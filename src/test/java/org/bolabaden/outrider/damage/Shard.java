@@ -9,13 +9,10 @@ import java.util.function.Consumer;
 
 /** Runs rounds of one seed on one rig. A rig that has not recovered is replaced. */
 record Shard(Way way, long seed, Judgement.Bounds bounds, Path directory) {
-    /** Outrider runs as it is shipped, unless {@code -Doutrider.finders=off} is given. */
-    private static final boolean FINDERS = !"off".equals(System.getProperty("outrider.finders"));
-
     /** Takes the numbers of its rounds, counted from 1, from a queue that other shards may share. */
     void run(Queue<Integer> numbers, Consumer<Round> results) throws IOException {
         while (!numbers.isEmpty()) {
-            try (Rig rig = way.start(directory.resolve(numbers.size() + ""), FINDERS)) {
+            try (Rig rig = way.start(directory.resolve(numbers.size() + ""))) {
                 runWhileWhole(rig, numbers, results);
             }
         }

@@ -14,15 +14,14 @@ enum Way {
     /**
      * Returns a rig whose clients are served. The rigs of a way start in turn, since a start takes a whole processor.
      */
-    synchronized Rig start(Path directory, boolean finders) throws IOException {
+    synchronized Rig start(Path directory) throws IOException {
         Rig rig = new Rig(
                 directory,
                 switch (this) {
                     case SEED -> List.of("node1", "node2", "node3");
                     case SIDECAR -> List.of("sidecar");
                     case INSTALLER -> List.of("alder", "birch");
-                },
-                finders);
+                });
         try {
             switch (this) {
                 case SEED -> SeedFiles.setUp(rig);

@@ -29,6 +29,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.running.RegistryChangeGuard;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryReloader;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -111,7 +112,10 @@ public final class SimulatedSidecar {
                 machine.clock(),
                 machine,
                 new RegistryReloader.Start(
-                        settings, Optional.empty(), machine.has(PlantedBug.IGNORES_THE_SHRINK_GUARD)),
+                        settings,
+                        Optional.empty(),
+                        machine.has(PlantedBug.IGNORES_THE_SHRINK_GUARD),
+                        RegistryChangeGuard.NONE),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(
@@ -123,7 +127,8 @@ public final class SimulatedSidecar {
                 ReducedCheckFrequencyPolicy.CLOSE,
                 BusyBackendProber.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
-        drains = new DrainManager(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
+        drains = new DrainManager(
+                settings.stateDir(), settings.node(), () -> peers, machine, machine.clock(), () -> Duration.ZERO);
         reports = new HealthEventReporter(
                 machine, () -> running().registry(), drains::inForce, Set::of, board, machine.clock());
         driver = new SimulatedDriver(

@@ -173,9 +173,7 @@ public final class RunCommand extends BaseCommand {
                                         : "outrider: cannot start: " + message);
             }
         };
-        boolean shrinks = force || Boolean.parseBoolean(System.getenv("OUTRIDER_FORCE"));
-        SidecarLaunchInputs.run(
-                directory, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
+        SidecarLaunchInputs.run(directory, settings, force, signals, logLine(settings), () -> Quarkus.run(null, ended));
         return exit[0];
     }
 }

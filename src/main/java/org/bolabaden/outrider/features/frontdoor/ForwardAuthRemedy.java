@@ -3,7 +3,6 @@ package org.bolabaden.outrider.features.frontdoor;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.report.overview.PathObservation;
-import org.bolabaden.outrider.report.stages.NodeStateCollector;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
 
@@ -30,7 +29,7 @@ record ForwardAuthRemedy(RoutingDecisionLoop discovery) {
     }
 
     private Optional<String> remedy(String host, String seen) {
-        return seen.contains(TRAEFIKS_ERROR) && NodeStateCollector.usesFinders()
+        return seen.contains(TRAEFIKS_ERROR)
                 ? discovery.routing().discovered().flatMap(details -> details.authServerRemedy(host))
                 : Optional.empty();
     }

@@ -14,7 +14,6 @@ import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.routing.RoutingDecisionLoop;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
-import org.bolabaden.outrider.report.stages.NodeStateCollector;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -47,7 +46,7 @@ final class LocalContainerFaults {
 
     List<SiteRequestPathFault> all() {
         return Stream.of(
-                        NodeStateCollector.usesFinders() ? found() : Stream.<SiteRequestPathFault>empty(),
+                        found(),
                         unhealthy(),
                         frontDoor.failedContainers().stream().map(new ForwardAuthRemedy(discoveryLoop)::addedTo))
                 .flatMap(Function.identity())

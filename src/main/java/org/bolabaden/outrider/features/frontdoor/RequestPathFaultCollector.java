@@ -43,7 +43,6 @@ import org.bolabaden.outrider.report.overview.OverviewInput;
 import org.bolabaden.outrider.report.overview.PathObservation;
 import org.bolabaden.outrider.report.overview.ServiceHostNameIndex;
 import org.bolabaden.outrider.report.stages.Findings;
-import org.bolabaden.outrider.report.stages.NodeStateCollector;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.cause.SiteRequestPathFault;
@@ -95,7 +94,7 @@ final class RequestPathFaultCollector {
                         edgeCertificates.described(),
                         hops(),
                         discoveryLoop.view().labelledServices()),
-                NodeStateCollector.usesFinders() ? reading.found() : List.of());
+                reading.found());
     }
 
     /** Says how requests are passed on to each other node, at the first of its entry points. */

@@ -24,12 +24,6 @@ public record CertificateMetadata(
         }
     }
 
-    /** Creates the metadata of a certificate that has no issuers in its chain. */
-    public CertificateMetadata(
-            CertificateNames names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
-        this(names, notBefore, notAfter, fingerprint, origin, 0);
-    }
-
     public boolean isExpired(Instant now) {
         return now.isAfter(notAfter);
     }

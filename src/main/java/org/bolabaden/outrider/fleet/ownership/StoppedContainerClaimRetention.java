@@ -14,11 +14,6 @@ import java.util.Set;
  */
 public record StoppedContainerClaimRetention(Set<String> awaited, Set<String> held, Instant now) {
 
-    /** Creates the rule for a node without a redeploy. */
-    public StoppedContainerClaimRetention(Set<String> awaited, Instant now) {
-        this(awaited, Set.of(), now);
-    }
-
     /** Long enough for a reboot, or for an update that pulls its image. */
     private static final Duration KEPT = Duration.ofMinutes(10);
 

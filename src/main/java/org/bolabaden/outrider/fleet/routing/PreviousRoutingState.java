@@ -88,11 +88,6 @@ public final class PreviousRoutingState {
                 saved.owners().exposures());
     }
 
-    /** Returns this memory without the results that only save time, for a test that they do no more than that. */
-    public PreviousRoutingState withoutResults() {
-        return with(RoutingStepCache.Kept.NONE);
-    }
-
     PreviousRoutingState with(RoutingStepCache.Kept kept) {
         return new PreviousRoutingState(
                 labels, own, routes, moves, ports, pools, faults, state, kept, gone, holders, exposures);

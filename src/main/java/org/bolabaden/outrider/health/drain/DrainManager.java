@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.FailedWriteRetrier;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
 import org.bolabaden.outrider.support.observe.Event;
@@ -36,22 +35,11 @@ public final class DrainManager implements FailedWriteRetrier {
     private final Supplier<Duration> clockOffset;
     private final SiteHolds holds;
     private final Object changing = new Object();
-    private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
     private volatile DrainsWithClockOffset stored;
     private volatile boolean recovering;
     // The state file is guarded by the lock "changing".
     private final FailureReportingStateWriter stateWriter;
-
-    /** Creates the stage with the saved drains, assuming a clock that is never set. */
-    public DrainManager(
-            Path stateDirectory,
-            NodeName self,
-            Supplier<? extends PeerDrainSupplier> peerDrains,
-            EventSink events,
-            InstantSource clock) {
-        this(stateDirectory, self, peerDrains, events, clock, () -> Duration.ZERO);
-    }
 
     /**
      * Creates the stage with the saved drains.
@@ -151,14 +139,6 @@ public final class DrainManager implements FailedWriteRetrier {
                                 drain.target(),
                                 drain.target() + " undrained on another node; was " + drain));
             }
-        }
-        return inForce(now);
-    }
-
-    /** Returns the drains in force, and has another thread remove the ended ones by {@link #settle}. Never blocks. */
-    public Drains settleSoon(Instant now) {
-        if (isUnsettled(now)) {
-            disk.submit(() -> settle(now));
         }
         return inForce(now);
     }

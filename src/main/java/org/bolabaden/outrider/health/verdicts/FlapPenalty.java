@@ -15,8 +15,8 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
  * seconds, and that tells the two apart. The penalty halves with each half-life. When it stands at the suppress
  * limit or above as the backend goes down, the backend is held down: it is not trusted, although its checks may
  * pass, until the penalty has decayed below the reuse limit. What happens meanwhile adds on, up to a ceiling, so
- * that the wait from the last change on is bounded by {@link FlapDamping#maxHold}. Coming back never begins a
- * hold-down.
+ * that the wait from the last change on is bounded by the decay from the ceiling to the reuse limit. Coming back
+ * never begins a hold-down.
  *
  * <p>Near misses are our addition, modelled on the RFC's smaller penalty for attribute changes. Without them only a
  * half-life of many minutes keeps a link that loses every third check from changing the verdict three times in ten

@@ -11,8 +11,4 @@ import org.bolabaden.outrider.support.cause.Cause;
  * @param checks why checks fail, where that is no fault of the backend
  */
 public record DiagnosedCauses(
-        List<Cause> causes, List<OverviewInput.OfName> names, Map<BackendId, NonBackendCheckFailure> checks) {
-
-    /** The result with all finders switched off. */
-    public static final DiagnosedCauses NONE = new DiagnosedCauses(List.of(), List.of(), Map.of());
-}
+        List<Cause> causes, List<OverviewInput.OfName> names, Map<BackendId, NonBackendCheckFailure> checks) {}

@@ -41,7 +41,7 @@ public record NodeState(
         LocalProxyObservations proxyObservations,
         DiagnosedCauses diagnosed) {
 
-    /** Returns this state with other diagnosed causes, such as {@link DiagnosedCauses#NONE}. */
+    /** Returns this state with other diagnosed causes. */
     public NodeState with(DiagnosedCauses others) {
         return new NodeState(
                 now, plan, health, proxies, planned, nodes, isolation, downSince, failures, proxyObservations, others);

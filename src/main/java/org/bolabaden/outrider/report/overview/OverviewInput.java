@@ -29,16 +29,6 @@ public record OverviewInput(
         List<Cause> noted,
         List<OfName> names) {
 
-    /** Creates an input in which no step to a name is known to fail. */
-    public OverviewInput(
-            Instant now,
-            List<OfNode> nodes,
-            List<OfService> services,
-            List<Drain> drains,
-            Optional<SuspectedPartition> isolation,
-            List<Cause> noted) {
-        this(now, nodes, services, drains, isolation, noted, List.of());
-    }
     /** The proxies' names, as causes and the nodes' reports spell them. */
     public static final String HAPROXY = "HAProxy";
 

@@ -67,11 +67,6 @@ public final class NodeStateCollector {
         this.configurationFaults = configurationFaults;
     }
 
-    /** Tests switch the finders off, to show that the evidence alone keeps a failing name from being called well. */
-    public static boolean usesFinders() {
-        return !"off".equals(System.getProperty("outrider.finders"));
-    }
-
     /**
      * Returns the present state.
      *
@@ -110,10 +105,7 @@ public final class NodeStateCollector {
                 downSince(found),
                 List.copyOf(found.failures),
                 found.observations,
-                usesFinders()
-                        ? new DiagnosedCauses(
-                                List.copyOf(found.explanations), List.copyOf(found.names), checkFaults(found))
-                        : DiagnosedCauses.NONE);
+                new DiagnosedCauses(List.copyOf(found.explanations), List.copyOf(found.names), checkFaults(found)));
     }
 
     private Map<BackendId, Instant> downSince(Findings found) {

@@ -60,15 +60,6 @@ public final class EventLog implements EventSink, AutoCloseable {
      * Creates the log and starts its writer.
      *
      * @param out where the lines go
-     */
-    public EventLog(EventJson json, InstantSource clock, PrintStream out) {
-        this(json, clock, out, Optional.empty());
-    }
-
-    /**
-     * Creates the log and starts its writer.
-     *
-     * @param out where the lines go
      * @param file where they go too
      */
     public EventLog(EventJson json, InstantSource clock, PrintStream out, Optional<RotatingEventLogFile> file) {

@@ -35,9 +35,4 @@ public final class TrackedFault {
     public synchronized void ends() {
         present = false;
     }
-
-    /** Returns whether the fault is present now. */
-    public synchronized boolean isPresent() {
-        return present;
-    }
 }

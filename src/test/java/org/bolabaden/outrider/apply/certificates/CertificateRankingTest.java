@@ -21,7 +21,8 @@ class CertificateRankingTest {
                 NOW.plus(Duration.ofDays(fromDay)),
                 NOW.plus(Duration.ofDays(toDay)),
                 String.valueOf(fingerprint).repeat(64),
-                CertificateOrigin.orderedBy(new NodeName("alder")));
+                CertificateOrigin.orderedBy(new NodeName("alder")),
+                0);
     }
 
     private static void assertWins(CertificateMetadata winner, CertificateMetadata loser) {

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +43,7 @@ class CommandsKeepSecretsTest {
     }
 
     private Template template(List<String> validate, List<String> reload) {
-        return new Template("in.qute", directory.resolve("out.cfg"), validate, reload);
+        return Templates.of("in.qute", directory.resolve("out.cfg"), validate, reload);
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.render.model.LoadedModel;
 import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +43,7 @@ class OutputPermissionsTest {
     }
 
     private void render(String template, String keys) throws Exception {
-        node.add(new Template("builtin:" + template, directory.resolve("output"), List.of(), List.of()));
+        node.add(Templates.of("builtin:" + template, directory.resolve("output")));
         node.model = new LoadedModel(directory, "", keys).model();
     }
 

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -71,7 +72,7 @@ class OutputUpdaterTest {
         });
         node.restart();
         node.template("a.cfg", OutputsFixture.SOURCE);
-        node.add(new Template("builtin:traefik-http", routers, List.of(), List.of()));
+        node.add(Templates.of("builtin:traefik-http", routers));
 
         assertThat(node.all()).extracting(OutputStatus::state).containsExactly(State.LIVE, State.LIVE);
     }
@@ -301,8 +302,7 @@ class OutputUpdaterTest {
                         List.of(node.checks.get(ProxyKind.HAPROXY)),
                         new TemplateEnvironment(OptionalLong::empty, event -> {})));
         node.restart();
-        Template template =
-                node.add(new Template("builtin:haproxy-tcp", node.directory.resolve("a.cfg"), List.of(), List.of()));
+        Template template = node.add(Templates.of("builtin:haproxy-tcp", node.directory.resolve("a.cfg")));
         Files.writeString(template.output(), "global\n  nbthread 2\n");
         node.apply();
         node.checked.clear();

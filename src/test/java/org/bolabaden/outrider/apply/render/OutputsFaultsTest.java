@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,7 +166,7 @@ class OutputsFaultsTest {
 
     @Test
     void theCandidatesPathReplacesEveryWordMadeForIt() {
-        Template template = new Template(
+        Template template = Templates.of(
                 "in",
                 Path.of("/etc/a.cfg"),
                 List.of("/bin/check", "-f", "%s", "--in={}", "/etc/a.cfg", "/etc/a.cfg.d"),
@@ -218,8 +219,7 @@ class OutputsFaultsTest {
 
     @Test
     void builtInFilesThatStayAreShownToTheCheckWithThoseThatChange() throws IOException {
-        Template builtin = node.add(
-                new Template("builtin:traefik-http", directory.resolve("traefik/http.yaml"), List.of(), List.of()));
+        Template builtin = node.add(Templates.of("builtin:traefik-http", directory.resolve("traefik/http.yaml")));
         Template user = node.template("traefik/b.yaml", OutputsFixture.SOURCE);
         node.apply();
         node.checked.clear();

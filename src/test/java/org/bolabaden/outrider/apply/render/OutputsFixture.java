@@ -17,6 +17,7 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.store.OutputStateStore;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -113,7 +114,7 @@ final class OutputsFixture {
     Template template(String output, String source, List<String> validate, List<String> reload) throws IOException {
         Path input = directory.resolve(output.replace('/', '-') + ".tmpl");
         Files.writeString(input, source);
-        return add(new Template(input.toString(), directory.resolve(output), validate, reload));
+        return add(Templates.of(input.toString(), directory.resolve(output), validate, reload));
     }
 
     Template add(Template template) {

@@ -11,6 +11,7 @@ import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.ReloadStrategy.Outcome;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -158,7 +159,7 @@ class OutputsReloadTest {
         assertThat(node.told()).containsExactly("output_written");
         assertThat(node.causes()).singleElement().returns(Condition.WELL, Cause::condition);
 
-        node.templates.set(0, new Template(template.input(), template.output(), List.of(), List.of()));
+        node.templates.set(0, Templates.of(template.input(), template.output()));
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
         assertThat(node.causes()).isEmpty();
     }
@@ -395,7 +396,7 @@ class OutputsReloadTest {
 
     @Test
     void theUsersCommandIsTheReloadOfOthers() throws IOException {
-        Template template = new Template(
+        Template template = Templates.of(
                 "in",
                 directory.resolve("a.conf"),
                 List.of(),

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,7 +139,7 @@ class OutputsValidateCommandsTest {
         node.apply();
 
         node.templates.clear();
-        node.add(new Template(hung.input(), hung.output(), List.of("true"), List.of()));
+        node.add(Templates.of(hung.input(), hung.output(), List.of("true"), List.of()));
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
     }

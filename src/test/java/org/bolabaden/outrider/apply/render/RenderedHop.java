@@ -8,8 +8,8 @@ import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Renders the hop's sections of HAProxy's file, on a node that is called alder. */
@@ -22,7 +22,7 @@ final class RenderedHop {
         TemplateModel plain = TemplateModelBuilder.of(
                 "1", "1", new ConfigurationDirectory(home, Map.of()).settings(), new Plan(1, Map.of()), true);
         OutputsFixture node = new OutputsFixture(home);
-        node.add(new Template("builtin:haproxy-tcp", home.resolve("output"), List.of(), List.of()));
+        node.add(Templates.of("builtin:haproxy-tcp", home.resolve("output")));
         node.model = new TemplateModel(
                 plain.version(),
                 plain.registry(),

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TestModels;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.secret.EnvironmentFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,7 +105,7 @@ class SavedFilesTest {
     void aHaproxyFileInLatin1StaysAsItIsSinceItsSettingsWouldBeCopied() throws IOException {
         OutputsFixture node = new OutputsFixture(directory);
         Path file = Files.writeString(directory.resolve("haproxy.cfg"), "global\n" + COMMENT, ISO_8859_1);
-        node.add(new Template("builtin:haproxy-tcp", file, List.of(), List.of()));
+        node.add(Templates.of("builtin:haproxy-tcp", file));
 
         assertThat(node.apply().toString()).contains("haproxy.cfg: line 2 is not UTF-8 text");
         assertThat(file).content(ISO_8859_1).isEqualTo("global\n" + COMMENT);

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
@@ -60,8 +61,7 @@ class NamedHostsTest {
 
     private static Map<String, Router> routers(Renderings renderings) {
         String text = renderings.text();
-        NodeSettings.Template template =
-                new NodeSettings.Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        NodeSettings.Template template = Templates.of("builtin:traefik-http", Path.of("nowhere", "out.yaml"));
         assertThat(new DynamicConfigurationCheck()
                         .errors(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .as(text)

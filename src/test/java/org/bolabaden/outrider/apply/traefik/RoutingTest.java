@@ -16,6 +16,7 @@ import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.CachePolicy;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -78,7 +79,7 @@ class RoutingTest {
     /** Writes what our own check passes, and waits until it is live. */
     private static void write(TraefikProcess traefik, String text) {
         Template template =
-                new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
+                Templates.of("builtin:traefik-http", traefik.provided().resolve("out.yaml"));
         assertThat(new DynamicConfigurationCheck()
                         .errors(List.of(new CandidateOutput(template, template.output(), text))))
                 .isEmpty();
@@ -307,7 +308,7 @@ class RoutingTest {
         traefik.awaitRouter("mine");
         String bad = good.replace("passHostHeader", "passHost").replace("healthCheck:", "healthChek:");
         Template template =
-                new Template("builtin:traefik-http", traefik.provided().resolve("out.yaml"), List.of(), List.of());
+                Templates.of("builtin:traefik-http", traefik.provided().resolve("out.yaml"));
 
         assertThat(new DynamicConfigurationCheck()
                         .errors(List.of(new CandidateOutput(template, template.output(), bad))))

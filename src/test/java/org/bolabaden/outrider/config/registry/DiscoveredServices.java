@@ -154,7 +154,8 @@ public final class DiscoveredServices {
                 Optional.of(new HopRouterSettings.Guard(priority + 2, requirements, List.of()))
                         .filter(_ -> here && requirements.matter()),
                 edges,
-                hopKind);
+                hopKind,
+                List.of());
     }
 
     /** This node's entry point for HTTPS has TLS settings. */

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class ServicesMissingFromProxiesTest {
     Path directory;
 
     private List<String> missing(String input, String file, State state, Set<String> inHaproxy) {
-        Template template = new Template(input, directory.resolve(file), List.of(), List.of());
+        Template template = Templates.of(input, directory.resolve(file));
         return unrendered.of(
                 new OutputStatus(template, state, Optional.empty(), Instant.EPOCH),
                 List.of(template),

@@ -28,7 +28,8 @@ class LocalContainerPortStatesTest {
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
-        RouteContainer container = new RouteContainer(RouteContainer.Kind.SERVERS, List.of(ports), login, mayWake);
+        RouteContainer container = new RouteContainer(
+                RouteContainer.Kind.SERVERS, List.of(ports), login, mayWake, "", false, false, List.of());
         backend = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServiceRegistrar.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),

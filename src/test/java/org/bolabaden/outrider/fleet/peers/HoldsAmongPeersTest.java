@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,8 @@ class HoldsAmongPeersTest {
             name = new NodeName(own);
             peers = Peers.NONE.following(
                     Map.of(new NodeName(other), URI.create("http://" + other)), Map.of(), false, now);
-            drains = new DrainManager(directory.resolve(own), name, () -> peers, _ -> {}, () -> now);
+            drains = new DrainManager(
+                    directory.resolve(own), name, () -> peers, _ -> {}, () -> now, () -> Duration.ZERO);
         }
 
         SiteHold hold(String id, List<ServiceName> services) {

@@ -36,7 +36,7 @@ public final class SimulatedDecisions {
     public static List<PublishedPortService> shared(
             List<PublishedPortService> last, LocalPublishedServices listed, Instant now) {
         return LocalRouteClaims.containersAfter(
-                last, listed.published(), new StoppedContainerClaimRetention(Set.of(), now));
+                last, listed.published(), new StoppedContainerClaimRetention(Set.of(), Set.of(), now));
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */

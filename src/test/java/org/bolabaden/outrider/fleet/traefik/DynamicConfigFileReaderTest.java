@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.traefik.UserDefinedRouter;
 import org.bolabaden.outrider.apply.traefik.UserTraefikConfiguration;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.model.RuleHostCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -27,8 +27,7 @@ class DynamicConfigFileReaderTest {
     private UserTraefikConfiguration read(Optional<TraefikConfig> api) {
         TraefikConfig files = new DynamicConfigFileReader()
                 .read(
-                        List.of(new Template(
-                                "builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())),
+                        List.of(Templates.of("builtin:traefik-http", directory.resolve("ours.yaml"))),
                         directory.resolve("state"));
         return UserTraefikConfiguration.of(
                 new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
@@ -111,7 +110,7 @@ class DynamicConfigFileReaderTest {
 
         TraefikConfig read = new DynamicConfigFileReader()
                 .read(
-                        List.of(new Template("builtin:traefik-http", link.resolve("ours.yaml"), List.of(), List.of())),
+                        List.of(Templates.of("builtin:traefik-http", link.resolve("ours.yaml"))),
                         directory.resolve("state"));
 
         assertThat(read.http().routers()).containsOnlyKeys("a@file");

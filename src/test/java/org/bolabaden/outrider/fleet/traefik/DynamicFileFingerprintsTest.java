@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.FileAttributesFingerprint;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +35,7 @@ class DynamicFileFingerprintsTest {
     }
 
     private Map<Path, FileAttributesFingerprint> take() {
-        Template rendered = new Template("builtin:traefik-http", dynamic.resolve("ours.yaml"), List.of(), List.of());
+        Template rendered = Templates.of("builtin:traefik-http", dynamic.resolve("ours.yaml"));
         return fingerprints.take(List.of(rendered), Instant.now().plusSeconds(60));
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.NestedRouterFlattener;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
@@ -36,8 +37,8 @@ public final class HostileTraefik {
     public static List<Target> targets(Path scratch) throws Exception {
         Path directory = Files.createDirectories(scratch.resolve("traefik"));
         Path beside = Files.createDirectories(directory.resolve("beside"));
-        Template template = new Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of());
-        Template other = new Template("builtin:traefik-http", beside.resolve("ours.yaml"), List.of(), List.of());
+        Template template = Templates.of("builtin:traefik-http", directory.resolve("ours.yaml"));
+        Template other = Templates.of("builtin:traefik-http", beside.resolve("ours.yaml"));
         String plain = Files.readString(Path.of("src/test/resources/corpus/traefik-file/plain.yaml"));
         return List.of(
                 Target.answering(

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,8 +110,8 @@ class TraefikApiListReaderTest {
                 TraefikProcess.traefik().file("outrider.yaml", routers(ours)).start()) {
             traefik.awaitRouter(ours[0]);
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
-            var templates = List.of(new NodeSettings.Template(
-                    "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of()));
+            var templates = List.of(
+                    Templates.of("builtin:traefik-http", traefik.provided().resolve("outrider.yaml")));
             TraefikApiListReader lists = new TraefikApiListReader();
             await().atMost(Duration.ofSeconds(30)).until(() -> {
                 lists.read(api, api.overview(), templates);
@@ -135,8 +135,8 @@ class TraefikApiListReaderTest {
                 .start()) {
             traefik.awaitRouter(ours[0]);
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
-            var templates = List.of(new NodeSettings.Template(
-                    "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of()));
+            var templates = List.of(
+                    Templates.of("builtin:traefik-http", traefik.provided().resolve("outrider.yaml")));
             TraefikApiListReader lists = new TraefikApiListReader();
             Callable<List<String>> seen =
                     () -> lists.read(api, api.overview(), templates).http().routers().keySet().stream()
@@ -174,8 +174,8 @@ class TraefikApiListReaderTest {
             traefik.awaitRouter(ours[0]);
             traefik.put(routers("blog"));
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
-            var templates = List.of(new NodeSettings.Template(
-                    "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of()));
+            var templates = List.of(
+                    Templates.of("builtin:traefik-http", traefik.provided().resolve("outrider.yaml")));
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> api.list("http/routers").toString().contains("blog@rest"));
             TraefikApiListReader lists = new TraefikApiListReader();

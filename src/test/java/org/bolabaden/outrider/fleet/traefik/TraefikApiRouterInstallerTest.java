@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.LocalInterfaceAddresses;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ApiConnection.Address;
@@ -69,8 +70,7 @@ class TraefikApiRouterInstallerTest {
     private static TraefikConfig files(Path directory) {
         return new DynamicConfigFileReader()
                 .read(
-                        List.of(new NodeSettings.Template(
-                                "builtin:traefik-http", directory.resolve("outrider.yaml"), List.of(), List.of())),
+                        List.of(Templates.of("builtin:traefik-http", directory.resolve("outrider.yaml"))),
                         directory.resolve("state"));
     }
 

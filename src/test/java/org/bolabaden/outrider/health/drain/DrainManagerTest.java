@@ -43,7 +43,7 @@ class DrainManagerTest {
     }
 
     private DrainManager manager(PeerDrainSupplier elsewhere) {
-        return new DrainManager(state, HERE, () -> elsewhere, events::add, () -> now);
+        return new DrainManager(state, HERE, () -> elsewhere, events::add, () -> now, () -> Duration.ZERO);
     }
 
     private static DrainImpact.Input bothUp() {
@@ -224,7 +224,8 @@ class DrainManagerTest {
     @Test
     void aDiskThatRefusesIsToldOnceAndTheDrainIsInForceAllTheSame() throws IOException, DrainRefusedException {
         Path noDirectory = Files.writeString(state.resolve("file"), "");
-        DrainManager manager = new DrainManager(noDirectory, HERE, () -> Peers.NONE, events::add, () -> now);
+        DrainManager manager =
+                new DrainManager(noDirectory, HERE, () -> Peers.NONE, events::add, () -> now, () -> Duration.ZERO);
         events.clear();
 
         manager.add(NODE1, HALF_AN_HOUR, bothUp());
@@ -241,7 +242,8 @@ class DrainManagerTest {
     @Test
     void aDrainThatCouldNotBeSavedIsSavedOnceTheDirectoryIsWritable() throws IOException, DrainRefusedException {
         Path late = Files.writeString(state.resolve("file"), "");
-        DrainManager manager = new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now);
+        DrainManager manager =
+                new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now, () -> Duration.ZERO);
         manager.add(NODE1, HALF_AN_HOUR, bothUp());
         manager.retryFailedWrite();
         Files.delete(late);
@@ -251,7 +253,7 @@ class DrainManagerTest {
         manager.retryFailedWrite();
 
         assertThat(events).extracting(Event::name).containsExactly("state_written");
-        assertThat(new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now)
+        assertThat(new DrainManager(late, HERE, () -> Peers.NONE, events::add, () -> now, () -> Duration.ZERO)
                         .inForce()
                         .all())
                 .hasSize(1);

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
@@ -116,7 +117,8 @@ final class FollowingStage implements AutoCloseable {
                 tls,
                 tls,
                 Optional.empty());
-        return new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Sentinels(settings), listed(listed));
+        return new SinglePrimaryService(
+                SERVICE, new PrimaryDetectionMethod.Sentinels(settings), listed(listed), Set.of());
     }
 
     static Map<Endpoint, BackendId> listed(List<RedisProcess> servers) {

@@ -64,7 +64,8 @@ class PrimaryTrackerTest {
                         HealthCheckTlsSettings.OFF,
                         HealthCheckTlsSettings.OFF,
                         Optional.empty())),
-                LISTED);
+                LISTED,
+                Set.of());
     }
 
     private void follow(SinglePrimaryService... watches) {
@@ -126,7 +127,7 @@ class PrimaryTrackerTest {
 
     @Test
     void aServiceWhosePrimaryIsNamedByHandOffersItAlways() {
-        follow(new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(B)), LISTED));
+        follow(new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(B)), LISTED, Set.of()));
 
         assertThat(primary().offered()).contains(id(B));
         assertThat(tracker.snapshot().toStateFile()).isEqualTo(PrimaryStateFile.NONE);
@@ -271,11 +272,14 @@ class PrimaryTrackerTest {
 
     private static SinglePrimaryService byRole() {
         return new SinglePrimaryService(
-                SERVICE, new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF), LISTED);
+                SERVICE,
+                new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF),
+                LISTED,
+                Set.of());
     }
 
     private static SinglePrimaryService byHand(Endpoint backend) {
-        return new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(backend)), LISTED);
+        return new SinglePrimaryService(SERVICE, new PrimaryDetectionMethod.Named(id(backend)), LISTED, Set.of());
     }
 
     private void oneMaster() {

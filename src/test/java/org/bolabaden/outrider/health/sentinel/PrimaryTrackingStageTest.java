@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.replies.MinReplicas;
@@ -129,7 +130,8 @@ class PrimaryTrackingStageTest {
             SinglePrimaryService byRole = new SinglePrimaryService(
                     FollowingStage.SERVICE,
                     new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF),
-                    FollowingStage.listed(fleet.redis()));
+                    FollowingStage.listed(fleet.redis()),
+                    Set.of());
             try (FollowingStage following = FollowingStage.of(directory, byRole)) {
                 following.awaitOffered(old);
                 next.ask("REPLICAOF", "NO", "ONE");

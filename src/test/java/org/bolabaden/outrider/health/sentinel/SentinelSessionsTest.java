@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
@@ -185,7 +186,8 @@ class SentinelSessionsTest {
         return new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
                 FollowingStage.SERVICE,
                 new PrimaryDetectionMethod.Sentinels(settings),
-                FollowingStage.listed(fleet.redis()));
+                FollowingStage.listed(fleet.redis()),
+                Set.of());
     }
 
     @Test
@@ -284,7 +286,8 @@ class SentinelSessionsTest {
                     new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
                             FollowingStage.SERVICE,
                             new PrimaryDetectionMethod.Sentinels(settings),
-                            FollowingStage.listed(fleet.redis())))) {
+                            FollowingStage.listed(fleet.redis()),
+                            Set.of()))) {
                 following.awaitEvent("sentinel_primary_unresolved");
 
                 await().during(Duration.ofSeconds(2))

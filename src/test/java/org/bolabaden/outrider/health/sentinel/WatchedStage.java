@@ -59,7 +59,10 @@ final class WatchedStage implements AutoCloseable {
                 HealthCheckTlsSettings.OFF,
                 isolation);
         SinglePrimaryService service = new SinglePrimaryService(
-                FollowingStage.SERVICE, new PrimaryDetectionMethod.Sentinels(settings), FollowingStage.listed(listed));
+                FollowingStage.SERVICE,
+                new PrimaryDetectionMethod.Sentinels(settings),
+                FollowingStage.listed(listed),
+                Set.of());
         WatchedStage stage = new WatchedStage(state(directory), fleet, service);
         stage.following.awaitOffered(fleet.primary());
         return stage;

@@ -108,10 +108,10 @@ class FlapPenaltyTest {
             flap = flap.after(moment.step(), now, Optional.of(RULES));
             assertThat(flap.penalty(now)).isBetween(0.0, (double) RULES.ceiling());
         }
-        Instant over = now.plus(RULES.maxHold()).plusMillis(1);
+        // The penalty decays from 4,000 to 1,500 in 1.415 half-lives of 90 s.
+        Instant over = now.plusMillis(127_355);
 
         assertThat(flap.after(Step.NONE, over, Optional.of(RULES)).heldDown()).isFalse();
-        assertThat(RULES.maxHold()).isBetween(Duration.ofSeconds(127), Duration.ofSeconds(128));
     }
 
     @Property

@@ -25,7 +25,8 @@ class CertificateComparisonTest {
             day(-1),
             day(44),
             "a".repeat(64),
-            CertificateOrigin.orderedBy(new NodeName("birch"))));
+            CertificateOrigin.orderedBy(new NodeName("birch")),
+            0));
 
     private static Instant day(int number) {
         return NOW.plus(Duration.ofDays(number));

@@ -48,8 +48,8 @@ class HistoryRecordingStageTest {
     private Traffic counted = Traffic.NONE;
     private int backends = 1;
     private int samples;
-    private final EventLog log =
-            new EventLog(new EventJson("node1"), () -> now, new PrintStream(OutputStream.nullOutputStream()));
+    private final EventLog log = new EventLog(
+            new EventJson("node1"), () -> now, new PrintStream(OutputStream.nullOutputStream()), Optional.empty());
     private HistoryRecordingStage history;
 
     @BeforeEach

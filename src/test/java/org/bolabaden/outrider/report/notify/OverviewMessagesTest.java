@@ -58,7 +58,8 @@ class OverviewMessagesTest {
                 List.of(services),
                 List.of(),
                 Optional.empty(),
-                noted);
+                noted,
+                List.of());
     }
 
     private static Overview wiki(boolean up, Cause... noted) {
@@ -249,6 +250,7 @@ class OverviewMessagesTest {
                                 .toList(),
                         List.of(),
                         Optional.empty(),
+                        List.of(),
                         List.of())));
 
         assertThat(titles())

@@ -72,7 +72,7 @@ class OverviewEvaluatorTest {
                 Map.of(),
                 List.of(),
                 LocalProxyObservations.of(List.of(ways)),
-                DiagnosedCauses.NONE);
+                new DiagnosedCauses(List.of(), List.of(), Map.of()));
     }
 
     @ParameterizedTest
@@ -132,7 +132,8 @@ class OverviewEvaluatorTest {
                 new BackendsReceivingTraffic.Server(
                         false,
                         Optional.empty(),
-                        Optional.ofNullable(weight).map(now -> new BackendsReceivingTraffic.Weights(now, 1)))));
+                        Optional.ofNullable(weight).map(now -> new BackendsReceivingTraffic.Weights(now, 1)),
+                        false)));
 
         Overview overview = judge(new NodeState(
                 NOW,
@@ -296,7 +297,7 @@ class OverviewEvaluatorTest {
                 Map.of(),
                 List.of(refused),
                 usual.proxyObservations(),
-                DiagnosedCauses.NONE));
+                new DiagnosedCauses(List.of(), List.of(), Map.of())));
 
         assertThat(overview.condition()).isEqualTo(expected);
         assertThat(overview.causes().isEmpty()).isEqualTo(drained);

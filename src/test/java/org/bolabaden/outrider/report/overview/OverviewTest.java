@@ -61,7 +61,8 @@ class OverviewTest {
                 List.of(services),
                 List.of(),
                 Optional.empty(),
-                noted));
+                noted,
+                List.of()));
     }
 
     private static OverviewInput.OfName fails(String host, RequestPathStep step, boolean outage, String... services) {
@@ -334,6 +335,7 @@ class OverviewTest {
                 List.of(site("www", on("b", Status.UP))),
                 List.of(),
                 Optional.empty(),
+                List.of(),
                 List.of()));
 
         assertThat(overview.isOk()).isFalse();
@@ -405,6 +407,7 @@ class OverviewTest {
                 List.of(services),
                 List.of(),
                 Optional.empty(),
+                List.of(),
                 List.of()));
     }
 

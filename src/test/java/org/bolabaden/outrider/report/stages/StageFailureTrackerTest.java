@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.files.FailureReportingStateWriter;
@@ -20,7 +21,10 @@ class StageFailureTrackerTest {
     @Test
     void theStateDirectoryIsACauseWhileItCannotBeWritten() {
         try (EventLog events = new EventLog(
-                new EventJson("alder"), InstantSource.system(), new PrintStream(OutputStream.nullOutputStream()))) {
+                new EventJson("alder"),
+                InstantSource.system(),
+                new PrintStream(OutputStream.nullOutputStream()),
+                Optional.empty())) {
             StageFailureTracker parts = new StageFailureTracker(events, Stream::empty);
             FailureReportingStateWriter disk = new FailureReportingStateWriter(events, "drains");
 

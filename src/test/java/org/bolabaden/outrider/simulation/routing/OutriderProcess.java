@@ -13,6 +13,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingCalculator;
 import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
+import org.bolabaden.outrider.fleet.routing.KeptResults;
 import org.bolabaden.outrider.fleet.routing.PreviousRoutingState;
 import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -128,7 +129,7 @@ final class OutriderProcess {
         RoutingDecision decided = FleetRoutingCalculator.decide(input, previous);
         if (fleet.checksKeptResults()) {
             RoutingRules.requireSameRouting(
-                    machine, decided, FleetRoutingCalculator.decide(input, previous.withoutResults()));
+                    machine, decided, FleetRoutingCalculator.decide(input, KeptResults.droppedFrom(previous)));
         }
         return new Decision(input, decided, sources.heardTexts(), sources.seen());
     }

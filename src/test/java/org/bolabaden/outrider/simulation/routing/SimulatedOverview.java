@@ -105,7 +105,7 @@ final class SimulatedOverview {
                 Map.of(),
                 List.of(),
                 LocalProxyObservations.of(evidence),
-                DiagnosedCauses.NONE);
+                new DiagnosedCauses(List.of(), List.of(), Map.of()));
     }
 
     private static BackendHealth health(BackendVerdict verdict) {

@@ -26,7 +26,8 @@ class EventLogTest {
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
     private EventLog log(OutputStream out) {
-        return new EventLog(new EventJson("node1"), CLOCK, new PrintStream(out, true, StandardCharsets.UTF_8));
+        return new EventLog(
+                new EventJson("node1"), CLOCK, new PrintStream(out, true, StandardCharsets.UTF_8), Optional.empty());
     }
 
     @Test
@@ -148,7 +149,10 @@ class EventLogTest {
     void whatWasSuppressedIsToldByItselfWhenTheTimeHasCome() {
         AtomicReference<Instant> now = new AtomicReference<>(CLOCK.instant());
         try (EventLog log = new EventLog(
-                new EventJson("node1"), now::get, new PrintStream(written, true, StandardCharsets.UTF_8))) {
+                new EventJson("node1"),
+                now::get,
+                new PrintStream(written, true, StandardCharsets.UTF_8),
+                Optional.empty())) {
             for (int i = 0; i < 12; i++) {
                 log.emit(down());
             }

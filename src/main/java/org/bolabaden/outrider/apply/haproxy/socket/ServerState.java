@@ -72,37 +72,6 @@ public record ServerState(
         }
     }
 
-    /** Creates the state of a server without TLS that is checked at its own address. */
-    public ServerState(
-            ServerRef ref,
-            Optional<InetAddress> address,
-            int port,
-            int operational,
-            int adminBits,
-            int weight,
-            int initialWeight,
-            Optional<String> fqdn,
-            int checkBits,
-            int agentBits,
-            int checkPort) {
-        this(
-                ref,
-                address,
-                port,
-                operational,
-                adminBits,
-                weight,
-                initialWeight,
-                fqdn,
-                checkBits,
-                agentBits,
-                checkPort,
-                Optional.empty(),
-                false,
-                false,
-                LastCheck.OTHER);
-    }
-
     /**
      * Returns the administrative state that an operator or Outrider set. Bit 4 only records the file's {@code disabled}
      * and stays after {@code state ready}; the inherited bits are not ours to change.

@@ -39,20 +39,6 @@ public record HopRouterSettings(
         HopKind hopKind,
         List<String> withheld) {
 
-    /** Creates the router settings of a named host. */
-    public HopRouterSettings(
-            EntryPointScheme scheme,
-            int priority,
-            OptionalInt above,
-            List<String> except,
-            Optional<String> tlsOptions,
-            ClientIpRequirements requirements,
-            Optional<Guard> guard,
-            Map<NodeName, URI> edges,
-            HopKind hopKind) {
-        this(scheme, priority, above, except, tlsOptions, requirements, guard, edges, hopKind, List.of());
-    }
-
     public HopRouterSettings {
         withheld = List.copyOf(withheld);
         except = List.copyOf(except);

@@ -67,11 +67,6 @@ public final class RegistryReloader implements FailedWriteRetrier {
         public Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force, RegistryChangeGuard guard) {
             this(settings, read, force, guard, (_, _) -> 0);
         }
-
-        /** Creates the inputs for a node that knows no fleet. */
-        public Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force) {
-            this(settings, read, force, RegistryChangeGuard.NONE);
-        }
     }
 
     /**

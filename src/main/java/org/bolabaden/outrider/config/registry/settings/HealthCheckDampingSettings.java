@@ -69,15 +69,6 @@ public record HealthCheckDampingSettings(
                         + ", " + suppress + ", " + ceiling);
             }
         }
-
-        /**
-         * Returns the longest hold-down after a backend's last change: the time for the penalty to decay from the
-         * ceiling to reuse.
-         */
-        public Duration maxHold() {
-            return Duration.ofMillis(
-                    Math.round(halfLife.toMillis() * Math.log((double) ceiling / reuse) / Math.log(2)));
-        }
     }
 
     /**

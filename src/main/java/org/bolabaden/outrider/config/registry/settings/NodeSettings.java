@@ -120,11 +120,6 @@ public record NodeSettings(
             reload = List.copyOf(reload);
         }
 
-        /** Creates a template that is no copy of a built-in one. */
-        public Template(String input, Path output, List<String> validate, List<String> reload) {
-            this(input, output, validate, reload, input);
-        }
-
         public boolean isBuiltinOrCopy() {
             return kind.startsWith(BUILTIN);
         }

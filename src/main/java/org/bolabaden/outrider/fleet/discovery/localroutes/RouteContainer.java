@@ -41,11 +41,6 @@ public record RouteContainer(
         localNames = List.copyOf(localNames);
     }
 
-    /** Creates a container that speaks plain HTTP, behind a service whose name is not known. */
-    public RouteContainer(Kind kind, List<Endpoint> ports, boolean login, boolean mayWake) {
-        this(kind, ports, login, mayWake, "", false, false, List.of());
-    }
-
     /** What Traefik does with the route's requests. */
     public enum Kind {
         /** Traefik sends the requests to servers, and answers 503 if none is healthy. */

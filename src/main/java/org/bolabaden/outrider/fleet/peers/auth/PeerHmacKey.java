@@ -76,11 +76,6 @@ public final class PeerHmacKey {
         return MessageDigest.isEqual(bytes(expected), bytes(presented));
     }
 
-    /** Returns true if both keys were derived from the same token. */
-    boolean isSame(PeerHmacKey other) {
-        return MessageDigest.isEqual(key.getEncoded(), other.key.getEncoded());
-    }
-
     /** Returns the proof that the ACME account with that thumbprint belongs to a node that knows the token. */
     String proofOfAccount(String thumbprint) {
         return mac(bytes("ACME account"), bytes(thumbprint));

@@ -192,11 +192,4 @@ public sealed interface Rule {
     default boolean usesClientIp() {
         return matchers().anyMatch(matcher -> matcher.name().equals("clientip"));
     }
-
-    /** Returns true if the rule looks at anything but host and path. */
-    default boolean usesMoreThanHostAndPath() {
-        return matchers()
-                .anyMatch(
-                        matcher -> !RuleMatcherEvaluator.isOfHost(matcher) && !RuleMatcherEvaluator.isOfPath(matcher));
-    }
 }

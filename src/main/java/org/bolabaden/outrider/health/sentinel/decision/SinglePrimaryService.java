@@ -24,11 +24,6 @@ public record SinglePrimaryService(
         listed = Map.copyOf(listed);
     }
 
-    /** Creates a service that has no backend on this node. */
-    public SinglePrimaryService(ServiceName service, PrimaryDetectionMethod source, Map<Endpoint, BackendId> listed) {
-        this(service, source, listed, Set.of());
-    }
-
     /** Returns the service to watch, or empty if it has no primary. */
     public static Optional<SinglePrimaryService> of(Service service) {
         return source(service)

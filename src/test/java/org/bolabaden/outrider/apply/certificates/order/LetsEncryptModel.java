@@ -102,7 +102,8 @@ final class LetsEncryptModel {
                 from,
                 from.plus(life),
                 HexFormat.of().formatHex(fingerprint),
-                CertificateOrigin.orderedBy(account));
+                CertificateOrigin.orderedBy(account),
+                0);
         issues.add(new Issue(now, certificate, exempt));
         return certificate;
     }

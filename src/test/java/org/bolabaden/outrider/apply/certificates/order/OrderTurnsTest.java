@@ -328,7 +328,8 @@ class OrderTurnsTest {
                 fleet.now,
                 fleet.now.plus(Duration.ofDays(90)),
                 "0".repeat(64),
-                CertificateOrigin.importedBy(new NodeName("node1")));
+                CertificateOrigin.importedBy(new NodeName("node1")),
+                0);
         fleet.nodes.getFirst().take(bought, fleet.now);
 
         fleet.run(Duration.ofDays(82));

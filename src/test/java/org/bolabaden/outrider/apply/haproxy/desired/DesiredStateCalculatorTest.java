@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -61,7 +62,7 @@ class DesiredStateCalculatorTest {
         }
         Map<ServerRef, ServerState> servers = new LinkedHashMap<>();
         refs.forEach(ref -> servers.put(
-                ref, new ServerState(ref, Optional.empty(), 80, operational, 0, 70, 70, Optional.empty(), 6, 0, 0)));
+                ref, ServerStates.plain(ref, Optional.empty(), 80, operational, 0, 70, 70, Optional.empty(), 6, 0, 0)));
         return new ActualState(new WorkerInfo(1, "3.2", uptime), servers, Map.of(), Map.of());
     }
 

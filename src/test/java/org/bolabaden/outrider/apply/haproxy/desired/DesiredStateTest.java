@@ -14,6 +14,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -39,7 +40,7 @@ class DesiredStateTest {
 
     private DesiredStateTest found(String backend, String server) {
         ServerRef ref = new ServerRef(backend, server);
-        actual.put(ref, new ServerState(ref, Optional.empty(), 6_379, 2, 0, 100, 100, Optional.empty(), 6, 0, 0));
+        actual.put(ref, ServerStates.plain(ref, Optional.empty(), 6_379, 2, 0, 100, 100, Optional.empty(), 6, 0, 0));
         return this;
     }
 
@@ -211,14 +212,15 @@ class DesiredStateTest {
 
         actual.put(
                 ref,
-                new ServerState(ref, Optional.of(moved), 6_379, 2, 0, 100, 100, Optional.of("db.internal"), 6, 0, 0));
+                ServerStates.plain(
+                        ref, Optional.of(moved), 6_379, 2, 0, 100, 100, Optional.of("db.internal"), 6, 0, 0));
         assertThat(desired(plan(false, written), mapping, Set.of())
                         .byRef()
                         .get(ref)
                         .address())
                 .isEmpty();
 
-        actual.put(ref, new ServerState(ref, Optional.of(moved), 6_379, 2, 0, 100, 100, Optional.empty(), 6, 0, 0));
+        actual.put(ref, ServerStates.plain(ref, Optional.of(moved), 6_379, 2, 0, 100, 100, Optional.empty(), 6, 0, 0));
         assertThat(desired(plan(false, written), mapping, Set.of())
                         .byRef()
                         .get(ref)

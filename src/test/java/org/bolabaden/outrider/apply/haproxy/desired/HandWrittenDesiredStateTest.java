@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -155,7 +156,7 @@ class HandWrittenDesiredStateTest {
         ServerRef ref = new ServerRef("shop", name);
         servers.put(
                 ref,
-                new ServerState(
+                ServerStates.plain(
                         ref, Optional.of(InetAddress.ofLiteral(address)), 80, operational, 0, 5, 5, fqdn, 6, 0, 0));
         return ref;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
@@ -26,7 +27,7 @@ class HealthCheckSuggestionsTest {
     private static final Service POSTGRES = TestBackends.service(ONE, TWO);
 
     private static ServerState server(String name, int last, int operational, int checkPort) {
-        return new ServerState(
+        return ServerStates.plain(
                 new ServerRef("postgres", name),
                 Optional.of(InetAddress.ofLiteral("10.0.0." + last)),
                 5433,

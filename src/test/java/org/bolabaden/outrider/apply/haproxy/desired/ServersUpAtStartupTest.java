@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -93,7 +94,7 @@ class ServersUpAtStartupTest {
     }
 
     private static ServerState server(String address, int port, int adminBits, int weight) {
-        return new ServerState(
+        return ServerStates.plain(
                 new ServerRef("cache", "node"),
                 Optional.of(InetAddress.ofLiteral(address)),
                 port,

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
@@ -319,7 +320,8 @@ class ServiceToHaproxyMatcherTest {
     private void emptySlot(String server) {
         ServerRef ref = new ServerRef("web", server);
         servers.put(
-                ref, new ServerState(ref, Optional.empty(), 80, 0, 32, 1, 1, Optional.of("web.example.org"), 0, 0, 0));
+                ref,
+                ServerStates.plain(ref, Optional.empty(), 80, 0, 32, 1, 1, Optional.of("web.example.org"), 0, 0, 0));
     }
 
     private ActualState actual() {
@@ -334,7 +336,7 @@ class ServiceToHaproxyMatcherTest {
         ServerRef ref = new ServerRef(backend, server);
         servers.put(
                 ref,
-                new ServerState(
+                ServerStates.plain(
                         ref,
                         Optional.of(InetAddress.ofLiteral(address)),
                         port,

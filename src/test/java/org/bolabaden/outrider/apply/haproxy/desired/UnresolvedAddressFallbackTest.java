@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -39,7 +40,7 @@ class UnresolvedAddressFallbackTest {
         Map<ServerRef, ServerState> servers = new LinkedHashMap<>();
         servers.put(
                 ref,
-                new ServerState(
+                ServerStates.plain(
                         ref,
                         Optional.of(InetAddress.ofLiteral(runtimeAddress)),
                         port,

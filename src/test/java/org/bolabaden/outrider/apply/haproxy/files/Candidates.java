@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.Templates;
 
 /** Candidates for outputs in a directory. */
 record Candidates(Path directory) {
@@ -28,7 +28,7 @@ record Candidates(Path directory) {
     private CandidateOutput of(String input, String output, String text, List<String> validate) {
         try {
             Path file = Files.writeString(directory.resolve("." + output + ".candidate"), text);
-            return new CandidateOutput(new Template(input, directory.resolve(output), validate, List.of()), file, text);
+            return new CandidateOutput(Templates.of(input, directory.resolve(output), validate, List.of()), file, text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

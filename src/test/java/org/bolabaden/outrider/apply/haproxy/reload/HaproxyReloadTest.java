@@ -23,6 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.sync.AppliedDesiredStateVersion;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.render.ReloadStrategy.Outcome;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -351,6 +352,6 @@ class HaproxyReloadTest {
     }
 
     private static Template template(String... reload) {
-        return new Template("builtin:haproxy-tcp", Path.of("/etc/haproxy/haproxy.cfg"), List.of(), List.of(reload));
+        return Templates.of("builtin:haproxy-tcp", Path.of("/etc/haproxy/haproxy.cfg"), List.of(), List.of(reload));
     }
 }

@@ -83,7 +83,7 @@ class RepliesTest {
     }
 
     private static ServerState server(int adminBits) {
-        return new ServerState(
+        return ServerStates.plain(
                 new ServerRef("be", "a"), Optional.empty(), 1, 2, adminBits, 1, 1, Optional.empty(), 0, 0, 0);
     }
 

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
@@ -93,7 +94,7 @@ final class HaproxyModel {
             case RuntimeApiCommand.HealthUp set ->
                 copy(s, s.address().orElse(null), s.port(), 2, s.adminBits(), s.weight(), s.checkBits());
             case RuntimeApiCommand.AddServer add ->
-                new ServerState(
+                ServerStates.plain(
                         add.server(),
                         Optional.of(add.address()),
                         add.port(),
@@ -135,7 +136,7 @@ final class HaproxyModel {
 
     private static ServerState copy(
             ServerState s, InetAddress address, int port, int operational, int adminBits, int weight, int checkBits) {
-        return new ServerState(
+        return ServerStates.plain(
                 s.ref(),
                 Optional.ofNullable(address),
                 port,

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
@@ -72,7 +73,7 @@ class LastServerGuardPropertyTest {
             ServerRef ref = new ServerRef(POOL, one.ours() ? backend.id().serverName() : "server" + i);
             states.put(
                     ref,
-                    new ServerState(
+                    ServerStates.plain(
                             ref,
                             Optional.of(InetAddress.ofLiteral("10.0.0." + i)),
                             80,

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends.Pool;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector.Switch;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -85,7 +86,7 @@ class PrimarySwitchDetectorTest {
             boolean up = Set.of(servers).contains(name);
             states.put(
                     ref,
-                    new ServerState(
+                    ServerStates.plain(
                             ref, Optional.empty(), 1, up ? 2 : 0, up ? 0 : 1, 100, 100, Optional.empty(), 0, 0, 0));
         }
         return new ActualState(new WorkerInfo(1, "3.2", 1), states, Map.of(), Map.of());

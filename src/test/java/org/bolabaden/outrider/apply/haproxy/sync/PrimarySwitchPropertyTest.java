@@ -31,6 +31,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.ShutSession
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.plan.Plan;
@@ -183,7 +184,7 @@ class PrimarySwitchPropertyTest {
         ServerRef ref = new ServerRef(backend, server(server));
         servers.put(
                 ref,
-                new ServerState(
+                ServerStates.plain(
                         ref,
                         Optional.of(InetAddress.ofLiteral("10.0.0.1")),
                         80,

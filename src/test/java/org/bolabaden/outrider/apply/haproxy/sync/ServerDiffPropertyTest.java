@@ -28,6 +28,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Service;
@@ -189,7 +190,7 @@ class ServerDiffPropertyTest {
 
     private static ServerState server(ServerRef ref, Found is) {
         boolean maint = (is.adminBits() & 1) != 0;
-        return new ServerState(
+        return ServerStates.plain(
                 ref,
                 Optional.of(address(is.address())),
                 80,
@@ -197,8 +198,7 @@ class ServerDiffPropertyTest {
                 is.adminBits(),
                 is.weight(),
                 100,
-                Optional.empty(),
-                // Outside maintenance, a server can only be down if it has a check.
+                Optional.empty(), // Outside maintenance, a server can only be down if it has a check.
                 !maint && is.operational() == 0 ? is.checkBits() | 2 : is.checkBits(),
                 0,
                 0);

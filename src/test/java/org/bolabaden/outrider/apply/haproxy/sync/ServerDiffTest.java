@@ -14,6 +14,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerStates;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -48,7 +49,7 @@ class ServerDiffTest {
         };
         actual.put(
                 ref,
-                new ServerState(
+                ServerStates.plain(
                         ref,
                         Optional.of(InetAddress.ofLiteral(HOST)),
                         80,
@@ -170,7 +171,8 @@ class ServerDiffTest {
 
         Optional<InetAddress> address = Optional.of(InetAddress.ofLiteral(HOST));
         actual.put(
-                BY_HAND, new ServerState(BY_HAND, address, 80, UP, 0, 100, 100, Optional.empty(), CHECKED, CHECKED, 0));
+                BY_HAND,
+                ServerStates.plain(BY_HAND, address, 80, UP, 0, 100, 100, Optional.empty(), CHECKED, CHECKED, 0));
         assertThat(lines(pool)).isEmpty();
     }
 
@@ -365,7 +367,7 @@ class ServerDiffTest {
 
         actual.put(
                 A,
-                new ServerState(
+                ServerStates.plain(
                         A,
                         Optional.of(InetAddress.ofLiteral(HOST)),
                         2222,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class MissingExecutableCheckTest {
 
     @Test
     void aMissingReloadOfTraefikIsToBeDeletedAndNotInstalled() {
-        List<Template> templates = List.of(new Template(
+        List<Template> templates = List.of(Templates.of(
                 "builtin:traefik-http", Path.of("/etc/a.yaml"), List.of(), List.of("no-systemctl", "reload")));
 
         assertThat(MissingExecutableCheck.of(templates, PATH)).isEmpty();
@@ -42,6 +43,6 @@ class MissingExecutableCheckTest {
 
     private static List<String> missing(List<String> validate, List<String> reload) {
         return MissingExecutableCheck.of(
-                List.of(new Template("builtin:haproxy-tcp", Path.of("/etc/proxy.cfg"), validate, reload)), PATH);
+                List.of(Templates.of("builtin:haproxy-tcp", Path.of("/etc/proxy.cfg"), validate, reload)), PATH);
     }
 }

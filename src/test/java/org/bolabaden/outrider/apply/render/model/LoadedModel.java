@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -41,8 +42,7 @@ public record LoadedModel(Path directory, String watcher, String keys) {
                 backend, ServerPlan.Admin.READY, backend.weight(), ServerPlan.Role.ACTIVE, Optional.empty(), "up");
         Plan plan = new Plan(
                 1, Map.of(shop.name(), new ServicePlan(shop, List.of(server), Optional.empty(), Map.of(), false)));
-        NodeSettings.Template template =
-                new NodeSettings.Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of());
+        NodeSettings.Template template = Templates.of("builtin:traefik-http", directory.resolve("ours.yaml"));
         return TemplateModelBuilder.of(settings, "v1", plan, RouterPlanner.EMPTY)
                 .apply(template);
     }

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
@@ -105,7 +106,7 @@ class TemplateModelBuilderTest {
     void onlyAnUnchangedServiceKeepsItsObjectInTheNextModel() {
         ServicePlan same = http("same.example.org", List.of(), server(NODE, true, Admin.READY, 100));
         TemplateModelBuilder.Kept kept = new TemplateModelBuilder.Kept();
-        Template template = new Template("builtin:haproxy-http", Path.of("haproxy.cfg"), List.of(), List.of());
+        Template template = Templates.of("builtin:haproxy-http", Path.of("haproxy.cfg"));
         BiFunction<Admin, TemplateModelBuilder.Kept, TemplateModel> model = (admin, known) -> {
             ServicePlan app = http("app.example.org", List.of(), server(NODE, true, admin, 100));
             Plan plan = new Plan(

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.Event;
@@ -32,7 +33,7 @@ class OutputStateStoreTest {
     }
 
     private static OutputText rendered(String text, String structure) {
-        Template template = new Template("in", OUTPUT, List.of(), List.of());
+        Template template = Templates.of("in", OUTPUT);
         return new OutputText(template, text, FileContent.of(text).fingerprint(), structure);
     }
 

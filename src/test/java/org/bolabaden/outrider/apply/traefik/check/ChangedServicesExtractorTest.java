@@ -15,10 +15,10 @@ import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +44,7 @@ class ChangedServicesExtractorTest {
 
     private List<String> errors(DynamicConfigurationCheck check, String text) {
         Path output = directory.resolve("dynamic/http.yaml");
-        return check.errors(List.of(
-                new CandidateOutput(new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
+        return check.errors(List.of(new CandidateOutput(Templates.of("builtin:traefik-http", output), output, text)));
     }
 
     private static String services(String... names) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class DynamicConfigurationCheckTest {
     }
 
     private CandidateOutput candidate(String name, String text) {
-        Template template = new Template("builtin:traefik-http", output(name), List.of(), List.of());
+        Template template = Templates.of("builtin:traefik-http", output(name));
         return new CandidateOutput(template, output("." + name + ".new"), text);
     }
 
@@ -122,7 +123,7 @@ class DynamicConfigurationCheckTest {
 
     @Test
     void whatIsNotTraefiksIsNotJudged() {
-        Template template = new Template("builtin:haproxy-tcp", output("haproxy.cfg"), List.of(), List.of());
+        Template template = Templates.of("builtin:haproxy-tcp", output("haproxy.cfg"));
 
         assertThat(new DynamicConfigurationCheck()
                         .errors(List.of(new CandidateOutput(template, output(".x"), "not YAML: ["))))

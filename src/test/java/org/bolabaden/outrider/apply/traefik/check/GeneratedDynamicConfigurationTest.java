@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -65,7 +66,7 @@ class GeneratedDynamicConfigurationTest {
     }
 
     private List<String> ourErrors(String text) {
-        Template template = new Template("builtin:traefik-http", directory.resolve("http.yaml"), List.of(), List.of());
+        Template template = Templates.of("builtin:traefik-http", directory.resolve("http.yaml"));
         return new DynamicConfigurationCheck()
                 .errors(List.of(new CandidateOutput(template, directory.resolve(".http.yaml.new"), text)));
     }

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class HopRouterFactoryTest {
             renderings.with(service.build());
         }
         String text = renderings.text();
-        Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        Template template = Templates.of("builtin:traefik-http", Path.of("nowhere", "out.yaml"));
         assertThat(new DynamicConfigurationCheck()
                         .errors(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .as(text)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class SizeTest {
             renderings.with(
                     Renderings.service("s" + i + ".example.org").local(80).peer(81));
         }
-        Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        Template template = Templates.of("builtin:traefik-http", Path.of("nowhere", "out.yaml"));
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long began = threads.getCurrentThreadCpuTime();
         CandidateOutput rendered = new CandidateOutput(template, Path.of("nowhere", ".x"), renderings.text());

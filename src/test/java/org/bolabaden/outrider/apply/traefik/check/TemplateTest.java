@@ -14,6 +14,7 @@ import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.BackendTls;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
 import org.bolabaden.outrider.config.registry.CachePolicy;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.checks.HealthCheckDefinition;
 import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -30,7 +31,7 @@ class TemplateTest {
     /** What the text says, once our own check has passed it. */
     private static Table read(Renderings renderings) {
         String text = renderings.text();
-        Template template = new Template("builtin:traefik-http", Path.of("nowhere", "out.yaml"), List.of(), List.of());
+        Template template = Templates.of("builtin:traefik-http", Path.of("nowhere", "out.yaml"));
         assertThat(new DynamicConfigurationCheck()
                         .errors(List.of(new CandidateOutput(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();

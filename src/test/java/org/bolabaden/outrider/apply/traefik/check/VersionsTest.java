@@ -8,6 +8,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.config.registry.BalanceAlgorithm;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class VersionsTest {
     private static final String MIDDLEWARE = "http: {middlewares: {m: {%s}}}";
 
     private static List<String> errors(String version, String text, List<String> validate, String input) {
-        Template template = new Template(input, Path.of("traefik", "out.yaml"), validate, List.of());
+        Template template = Templates.of(input, Path.of("traefik", "out.yaml"), validate, List.of());
         return new DynamicConfigurationCheck(
                         () -> new TraefikDialect(TraefikVersion.parse(version).orElseThrow(), false), Set::of)
                 .errors(List.of(new CandidateOutput(template, Path.of("traefik", ".x"), text)));
@@ -67,7 +68,7 @@ class VersionsTest {
 
     @Test
     void ofAnUnknownTraefikWhat36KnowsIsTaken() {
-        Template template = new Template("my.tmpl", Path.of("traefik", "out.yaml"), List.of(), List.of());
+        Template template = Templates.of("my.tmpl", Path.of("traefik", "out.yaml"));
         String text = BALANCER.formatted("strategy: leasttime");
 
         assertThat(new DynamicConfigurationCheck(() -> TraefikDialect.USUAL, Set::of)

@@ -83,7 +83,7 @@ final class RegistryFixture {
                 history(),
                 () -> now,
                 events::add,
-                new RegistryReloader.Start(files.settings(), Optional.empty(), force),
+                new RegistryReloader.Start(files.settings(), Optional.empty(), force, RegistryChangeGuard.NONE),
                 Runnable::run);
         stage = Optional.of(started);
         return started;

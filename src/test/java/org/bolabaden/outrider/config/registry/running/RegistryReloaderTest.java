@@ -310,7 +310,8 @@ class RegistryReloaderTest {
                 fixture.history(),
                 () -> fixture.now,
                 fixture.events::add,
-                new RegistryReloader.Start(configDirectory.settings(), Optional.empty(), false));
+                new RegistryReloader.Start(
+                        configDirectory.settings(), Optional.empty(), false, RegistryChangeGuard.NONE));
 
         Awaitility.await().until(() -> !fixture.history().generations().isEmpty());
     }

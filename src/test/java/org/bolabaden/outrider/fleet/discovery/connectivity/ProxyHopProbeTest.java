@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
+import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.HopProbeRouters;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
@@ -34,8 +35,8 @@ class ProxyHopProbeTest {
                         "own.yaml",
                         "{tls: {options: {default: {sniStrict: true}}}, http: {middlewares: {login: {basicAuth: {users: ['a:b']}}}}}")
                 .start()) {
-            NodeSettings.Template template = new NodeSettings.Template(
-                    "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of());
+            NodeSettings.Template template =
+                    Templates.of("builtin:traefik-http", traefik.provided().resolve("outrider.yaml"));
             StartedFiles.WRITER.keep(
                     OutriderOwnedRouterFile.outputs(List.of(template)),
                     new HopProbeRouters(List.of(routersAt), List.of(nodeAddress), Optional.empty()));

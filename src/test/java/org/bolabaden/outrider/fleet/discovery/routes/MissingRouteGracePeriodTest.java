@@ -25,7 +25,7 @@ class MissingRouteGracePeriodTest {
                         last.routes(),
                         List.of(found),
                         providers,
-                        new StoppedContainerClaimRetention(Set.of(), at(second)));
+                        new StoppedContainerClaimRetention(Set.of(), Set.of(), at(second)));
     }
 
     private static Instant at(long second) {

@@ -135,7 +135,14 @@ class DiscoveredServicesMergeResultTest {
         Map<String, RouteContainer> containers = Map.of(
                 SHOP + " app@docker",
                 new RouteContainer(
-                        RouteContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
+                        RouteContainer.Kind.SERVERS,
+                        List.of(new Endpoint("172.18.0.5", 8080)),
+                        true,
+                        false,
+                        "",
+                        false,
+                        false,
+                        List.of()));
         String written = "discovery: {}\nhttp: {" + SHOP + ": {check: {path: /healthz}}}";
 
         assertThat(on("node_1", words, containers, written).backends())

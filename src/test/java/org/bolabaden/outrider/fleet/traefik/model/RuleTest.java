@@ -138,14 +138,9 @@ class RuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "Host(`a`) && PathRegexp(`b`), false, false",
-        "Host(`a`) && Method(`GET`), false, true",
-        "!ClientIP(`::1`), true, true"
-    })
-    void tellsWhatItLooksAt(String text, boolean address, boolean more) {
+    @CsvSource({"Host(`a`) && PathRegexp(`b`), false", "Host(`a`) && Method(`GET`), false", "!ClientIP(`::1`), true"})
+    void tellsWhetherItLooksAtTheClientsAddress(String text, boolean address) {
         assertThat(Rule.asWritten(text).usesClientIp()).isEqualTo(address);
-        assertThat(Rule.asWritten(text).usesMoreThanHostAndPath()).isEqualTo(more);
     }
 
     @ParameterizedTest

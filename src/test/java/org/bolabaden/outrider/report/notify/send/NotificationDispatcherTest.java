@@ -51,8 +51,11 @@ class NotificationDispatcherTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final ReceivingServer server = new ReceivingServer();
-    private final EventLog events =
-            new EventLog(new EventJson("node1"), Clock.systemUTC(), new PrintStream(OutputStream.nullOutputStream()));
+    private final EventLog events = new EventLog(
+            new EventJson("node1"),
+            Clock.systemUTC(),
+            new PrintStream(OutputStream.nullOutputStream()),
+            Optional.empty());
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final NotificationDispatcher notifications = new NotificationDispatcher(
             "node1",
