@@ -15,8 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,8 +23,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -36,17 +36,15 @@ import java.util.function.Supplier;
  * several threads.
  */
 public final class HostResolver {
-    private static final Duration FRESH = Duration.ofSeconds(30);
-    // A failed lookup is retried soon, since a container may be starting or a name server coming back.
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+    private static final long FRESH = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_CACHED = 1_000;
     private static final int THREADS = 4;
 
     private final WorkerExecutor workers;
     private final Lookup lookup;
-    private final InstantSource clock;
+    private final LongSupplier clock;
     private final Supplier<Set<InetAddress>> interfaces;
-    private final Map<String, CacheEntry> known = new HashMap<>();
+    private final Map<String, CachedName<Throwable>> known = new HashMap<>();
     private final Map<String, Future<List<InetAddress>>> pending = new HashMap<>();
     private final Map<String, InetAddress> lastGood = new HashMap<>();
     private volatile Set<InetAddress> ownAddresses = Set.of();
@@ -68,15 +66,13 @@ public final class HostResolver {
         }
     }
 
-    /** A cache entry: the addresses from the last successful lookup, and the error if the latest lookup failed. */
-    private record CacheEntry(List<InetAddress> addresses, Optional<Throwable> failure, Instant until) {}
-
     /**
      * Creates a resolver with an empty cache.
      *
      * @param workers run the lookups; the resolver does not close them
+     * @param clock gives nanoseconds, as {@link System#nanoTime} does
      */
-    public HostResolver(WorkerExecutor workers, Lookup lookup, InstantSource clock) {
+    public HostResolver(WorkerExecutor workers, Lookup lookup, LongSupplier clock) {
         this(workers, lookup, clock, Set::of);
     }
 
@@ -86,7 +82,7 @@ public final class HostResolver {
      * @param interfaces reads this machine's addresses; a worker calls it when a name has a loopback address
      */
     public HostResolver(
-            WorkerExecutor workers, Lookup lookup, InstantSource clock, Supplier<Set<InetAddress>> interfaces) {
+            WorkerExecutor workers, Lookup lookup, LongSupplier clock, Supplier<Set<InetAddress>> interfaces) {
         this.interfaces = interfaces;
         this.workers = workers;
         this.lookup = lookup;
@@ -96,9 +92,7 @@ public final class HostResolver {
     /** Returns a resolver that uses the machine's lookup, on threads that all clients of that Vert.x share. */
     public static HostResolver forClients(Vertx vertx) {
         return new HostResolver(
-                vertx.createSharedWorkerExecutor("client-resolver", THREADS),
-                Lookup.ofTheMachine(),
-                InstantSource.system());
+                vertx.createSharedWorkerExecutor("client-resolver", THREADS), Lookup.ofTheMachine(), System::nanoTime);
     }
 
     /**
@@ -175,21 +169,13 @@ public final class HostResolver {
         if (literal.isPresent()) {
             return Future.succeededFuture(List.of(literal.get()));
         }
-        CacheEntry found = known.get(host);
-        if (found == null) {
-            return startLookup(host);
+        CachedName<Throwable> name = known.getOrDefault(host, CachedName.unknown());
+        Future<List<InetAddress>> cached = Future.succeededFuture(name.addresses());
+        if (name.isDue(FRESH, clock.getAsLong())) {
+            Future<List<InetAddress>> fresh = startLookup(host);
+            return name.addresses().isEmpty() ? fresh : cached;
         }
-        Instant now = clock.instant();
-        // An entry that expires too far in the future is old too, so that setting the clock back does not prolong it.
-        boolean old = !now.isBefore(found.until()) || found.until().isAfter(now.plus(FRESH));
-        Future<List<InetAddress>> last = found.addresses().isEmpty()
-                ? Future.failedFuture(found.failure().orElseGet(() -> new UnknownHostException(host)))
-                : Future.succeededFuture(found.addresses());
-        if (!old) {
-            return last;
-        }
-        Future<List<InetAddress>> fresh = startLookup(host);
-        return found.addresses().isEmpty() ? fresh : last;
+        return name.addresses().isEmpty() ? Future.failedFuture(name.failure().orElseThrow()) : cached;
     }
 
     private Future<List<InetAddress>> startLookup(String host) {
@@ -217,16 +203,9 @@ public final class HostResolver {
 
     private synchronized void found(String host, AsyncResult<List<InetAddress>> result) {
         pending.remove(host);
-        Instant now = clock.instant();
-        CacheEntry last = known.get(host);
-        known.put(
-                host,
-                result.succeeded()
-                        ? new CacheEntry(result.result(), Optional.empty(), now.plus(FRESH))
-                        : new CacheEntry(
-                                last == null ? List.of() : last.addresses(),
-                                Optional.of(result.cause()),
-                                now.plus(RETRY_AFTER)));
+        long now = clock.getAsLong();
+        CachedName<Throwable> last = known.getOrDefault(host, CachedName.unknown());
+        known.put(host, result.succeeded() ? CachedName.found(result.result(), now) : last.failed(result.cause(), now));
     }
 
     /**

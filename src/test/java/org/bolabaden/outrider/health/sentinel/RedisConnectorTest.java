@@ -14,7 +14,6 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +52,7 @@ class RedisConnectorTest {
     private final RedisConnector connector = new RedisConnector(
             vertx,
             workers,
-            new HostResolver(workers, RedisConnectorTest::lookup, InstantSource.system()),
+            new HostResolver(workers, RedisConnectorTest::lookup, System::nanoTime),
             1_000_000,
             open::add);
 

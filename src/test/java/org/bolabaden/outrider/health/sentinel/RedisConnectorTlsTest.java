@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +45,7 @@ class RedisConnectorTlsTest {
     private final RedisConnector connector = new RedisConnector(
             vertx,
             workers,
-            new HostResolver(workers, host -> List.of(InetAddress.getLoopbackAddress()), InstantSource.system()),
+            new HostResolver(workers, host -> List.of(InetAddress.getLoopbackAddress()), System::nanoTime),
             1_000_000,
             open -> {});
 

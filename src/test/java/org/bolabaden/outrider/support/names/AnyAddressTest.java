@@ -18,7 +18,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -78,8 +77,7 @@ class AnyAddressTest {
     }
 
     private HostResolver resolving(String... all) {
-        return new HostResolver(
-                vertx.createSharedWorkerExecutor("test", 1), host -> addresses(all), InstantSource.system());
+        return new HostResolver(vertx.createSharedWorkerExecutor("test", 1), host -> addresses(all), System::nanoTime);
     }
 
     private static <T> T result(Future<T> future) {

@@ -10,7 +10,6 @@ import io.vertx.core.WorkerExecutor;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +35,7 @@ class HostResolverTest {
     private final Context loop = vertx.getOrCreateContext();
     private final WorkerExecutor workers = vertx.createSharedWorkerExecutor("test", 1);
     private final Map<String, String> zone = new ConcurrentHashMap<>(Map.of("node1", "10.8.0.1"));
-    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+    private final AtomicLong now = new AtomicLong();
     private final HostResolver names = new HostResolver(
             workers,
             host -> List.of(InetAddress.ofLiteral(
@@ -102,7 +101,7 @@ class HostResolverTest {
     void whatWasFoundStaysWhileTheNameServerIsAwayAndFollowsItWhenItSaysSomethingElse() {
         awaitCanonical(OURS);
         zone.clear();
-        now.set(now.get().plusSeconds(60));
+        now.addAndGet(TimeUnit.MINUTES.toNanos(1));
         for (int i = 0; i < 20; i++) {
             assertThat(canonical(NAMED)).isEqualTo(OURS);
         }
@@ -111,21 +110,9 @@ class HostResolverTest {
 
         // A request that is still under way has the old answer: time goes on until the next one.
         Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> {
-            now.set(now.get().plusSeconds(60));
+            now.addAndGet(TimeUnit.MINUTES.toNanos(1));
             return canonical(NAMED).equals(NAMED);
         });
-    }
-
-    @Test
-    void aClockThatWasPutBackMakesNoAnswerLastLonger() {
-        awaitCanonical(OURS);
-        now.set(now.get().minus(Duration.ofDays(1)));
-        zone.put("node1", "10.8.0.9");
-
-        // Within the minute that a response lasts, by a clock that goes on from there.
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(5))
-                .until(() -> canonical(NAMED).equals(NAMED));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.bolabaden.outrider.config.registry.OutboundAddressPolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.support.names.CachedName;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +47,7 @@ final class Resolver {
     private static final long USABLE = TimeUnit.MINUTES.toNanos(5);
     private static final long DENIED = TimeUnit.SECONDS.toNanos(30);
     private static final long DENIED_PRIVATE = TimeUnit.SECONDS.toNanos(3);
-    private static final long FAILED = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_FRESH = TimeUnit.SECONDS.toNanos(1);
 
     /** How many lookups of private addresses there may be in a second: one costs 0.1 ms of CPU, or 0.2 ms. */
     private static final int MAX_LOOKUPS_PER_SECOND = 50;
@@ -152,19 +154,13 @@ final class Resolver {
     }
 
     private static final class Name {
-        List<InetAddress> addresses = List.of();
-        long foundAt;
+        CachedName<String> cached = CachedName.unknown();
 
-        /** How long after {@code foundAt} the addresses may be used. */
+        /** How long the addresses may be used after they were found. */
         long usable = USABLE;
 
         /** True if a check of these addresses has failed since they were found. */
         boolean doubted;
-
-        @Nullable
-        String failure;
-
-        long failedAt;
 
         @Nullable
         Lookup lookup;
@@ -172,24 +168,25 @@ final class Resolver {
 
     Result find(String host, long now) {
         Name name = names.computeIfAbsent(host, any -> new Name());
-        boolean failedLately = name.failure != null && now - name.failedAt < FAILED;
-        if (!name.addresses.isEmpty() && now - name.foundAt < name.usable) {
-            if (now - name.foundAt >= fresh(name) && !failedLately) {
+        CachedName<String> cached = name.cached;
+        if (cached.isYoungerThan(name.usable, now)) {
+            if (cached.isDue(fresh(name), now)) {
                 lookup(host, name);
             }
-            return new Result.Found(name.addresses);
+            return new Result.Found(cached.addresses());
         }
         drop(host, name);
-        String failure = name.failure;
-        return failure != null && failedLately ? new Result.Failed(failure) : new Result.Pending(lookup(host, name));
+        return cached.recentFailure(now)
+                .<Result>map(Result.Failed::new)
+                .orElseGet(() -> new Result.Pending(lookup(host, name)));
     }
 
     private long fresh(Name name) {
         if (name.doubted) {
-            return FAILED;
+            return MIN_FRESH;
         }
-        return name.addresses.stream().anyMatch(Resolver::isPrivate)
-                ? Math.clamp(FAILED * names.size() / MAX_LOOKUPS_PER_SECOND, FAILED, FRESH)
+        return name.cached.addresses().stream().anyMatch(Resolver::isPrivate)
+                ? Math.clamp(MIN_FRESH * names.size() / MAX_LOOKUPS_PER_SECOND, MIN_FRESH, FRESH)
                 : FRESH;
     }
 
@@ -211,7 +208,7 @@ final class Resolver {
     /** Drops the addresses of a name that no longer exists, so that the next check learns of it. */
     private void drop(String host, Name name) {
         if (denied.remove(host) != null) {
-            name.addresses = List.of();
+            name.cached = name.cached.withoutAddresses();
         }
     }
 
@@ -229,7 +226,7 @@ final class Resolver {
         Lookup lookup = new Lookup();
         name.lookup = lookup;
         try {
-            Executor executor = "failed".equals(name.failure) ? slowWorkers : workers;
+            Executor executor = name.cached.failure().equals(Optional.of("failed")) ? slowWorkers : workers;
             executor.execute(() -> resolve(host, name, lookup));
         } catch (RejectedExecutionException e) {
             // The executor refused the lookup, so the waiting checks end at their own deadlines.
@@ -254,18 +251,17 @@ final class Resolver {
     }
 
     private void found(String host, Name name, Lookup lookup, List<InetAddress> addresses) {
-        List<InetAddress> before = name.addresses;
-        name.addresses = addresses.stream().distinct().limit(MAX_ADDRESSES).toList();
+        List<InetAddress> before = name.cached.addresses();
+        name.cached = CachedName.found(
+                addresses.stream().distinct().limit(MAX_ADDRESSES).toList(), clock.getAsLong());
         name.doubted = false;
-        name.foundAt = clock.getAsLong();
         name.usable = USABLE;
-        name.failure = null;
         denied.remove(host);
         done(name, lookup);
-        notifyMoved(host, before, name.addresses);
+        notifyMoved(host, before, name.cached.addresses());
         Map.copyOf(denied).forEach((other, gone) -> {
-            List<InetAddress> held = gone.addresses;
-            if (!Collections.disjoint(held, name.addresses)) {
+            List<InetAddress> held = gone.cached.addresses();
+            if (!Collections.disjoint(held, name.cached.addresses())) {
                 drop(other, gone);
                 notifyMoved(other, held, List.of());
             }
@@ -273,33 +269,32 @@ final class Resolver {
     }
 
     private void failed(String host, Name name, Lookup lookup, String word) {
-        List<InetAddress> before = name.addresses;
-        name.failure = word;
-        name.failedAt = clock.getAsLong();
+        List<InetAddress> before = name.cached.addresses();
+        name.cached = name.cached.failed(word, clock.getAsLong());
         if (word.equals(FailureReason.LOOPBACK)) {
             // The name now resolves to a forbidden loopback address. Drop its cached addresses at once, since a proxy
             // that resolves the name itself would already connect to loopback.
-            name.addresses = List.of();
+            name.cached = name.cached.withoutAddresses();
         }
-        if (word.equals(NOT_FOUND) && !name.addresses.isEmpty() && denied.putIfAbsent(host, name) == null) {
-            name.usable = Math.min(USABLE, name.failedAt - name.foundAt + keptWhenDenied(name));
+        if (word.equals(NOT_FOUND) && !name.cached.addresses().isEmpty() && denied.putIfAbsent(host, name) == null) {
+            name.usable = Math.min(USABLE, name.cached.failedAt() - name.cached.foundAt() + keptWhenDenied(name));
             if (name.doubted || isAnothers(host, name)) {
                 drop(host, name);
             }
         }
         done(name, lookup);
-        notifyMoved(host, before, name.addresses);
+        notifyMoved(host, before, name.cached.addresses());
     }
 
     private static long keptWhenDenied(Name name) {
-        return name.addresses.stream().anyMatch(Resolver::isPrivate) ? DENIED_PRIVATE : DENIED;
+        return name.cached.addresses().stream().anyMatch(Resolver::isPrivate) ? DENIED_PRIVATE : DENIED;
     }
 
     private boolean isAnothers(String host, Name name) {
         return names.entrySet().stream()
                 .anyMatch(other -> !other.getKey().equals(host)
                         && !denied.containsKey(other.getKey())
-                        && !Collections.disjoint(other.getValue().addresses, name.addresses));
+                        && !Collections.disjoint(other.getValue().cached.addresses(), name.cached.addresses()));
     }
 
     private void notifyMoved(String host, List<InetAddress> before, List<InetAddress> now) {

@@ -91,7 +91,7 @@ public class SentinelConnector implements InboundConnector {
                 nameWorkers,
                 host -> addresses.require(
                         host, HostResolver.Lookup.ofTheMachine().of(host)),
-                clock,
+                System::nanoTime,
                 () -> LocalInterfaceAddresses.read().all());
         RedisConnector connector = new RedisConnector(
                 loop.owner(), fileWorkers, resolver, MAX_RESPONSE, new PasswordlessServerReporter(events));
