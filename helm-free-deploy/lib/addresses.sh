@@ -2,14 +2,15 @@
 # Tells the host's own addresses from floating ones, and private ones from public ones. Says what is open at a public one.
 # Sourced by settings.sh.
 
-# RFC 1918, the shared range that Tailscale uses, and for IPv6 the unique local addresses. Loopback and link-local count too.
+# RFC 1918, the shared range that Tailscale uses, and for IPv6 the unique local addresses.
 PRIVATE_IPV4='^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100\.(6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))\.'
 PRIVATE_IPV6='^(f[cd][0-9a-f]{2}|fe[89ab][0-9a-f]):'
 
+# The internet routes neither those, nor loopback, link-local and the range for benchmarks. Any other address counts as public.
 is_public_address() { # ADDRESS
     local address=${1,,}
     address=${address#::ffff:}
-    ! [[ $address =~ $PRIVATE_IPV4 || $address =~ $PRIVATE_IPV6 || $address =~ ^(127\.|169\.254\.|[0:]*:0*1$) ]]
+    ! [[ $address =~ $PRIVATE_IPV4 || $address =~ $PRIVATE_IPV6 || $address =~ ^(127\.|169\.254\.|198\.1[89]\.|[0:]*:0*1$) ]]
 }
 
 KEEPALIVED_FILES=/etc/keepalived

@@ -3,13 +3,17 @@ package org.bolabaden.outrider.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.deployment.InstallerHosts.BOOTSTRAP;
 
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.bolabaden.outrider.support.names.PublicAddressClassifier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node at a public address is told what listens there, and its Sentinel has a password. {@code PublicAddressIT} tries each port. */
 @Tag("slow")
@@ -33,18 +37,33 @@ class PublicAddressTest {
     @TempDir
     Path directory;
 
+    @ParameterizedTest
+    @CsvSource({
+        "true, 203.0.113.5 172.32.0.1 172.15.0.1 100.128.0.1 192.169.0.1 110.0.0.1 198.17.0.1 198.20.0.1",
+        "true, 2001:db8::1 ::ffff:203.0.113.5",
+        "false, 10.8.0.1 172.17.0.1 192.168.1.1 100.64.0.1 127.0.0.2 169.254.1.1 198.18.0.1 198.19.255.1",
+        "false, FD7A:115c::1 fe80::1 ::1"
+    })
+    void theScriptsAndOutriderAgreeOnWhichAddressesArePublic(boolean expected, String addresses) {
+        assertThat(publicByTheScripts(addresses)).isEqualTo(expected ? addresses : "");
+        assertThat(addresses.split(" "))
+                .allMatch(one -> PublicAddressClassifier.isPublic(InetAddress.ofLiteral(one)) == expected);
+    }
+
     @Test
-    void onlyAddressesThatTheInternetDoesNotRouteArePrivate() {
-        String open =
-                "203.0.113.5 172.32.0.1 172.15.0.1 100.128.0.1 192.169.0.1 110.0.0.1 2001:db8::1 fd::1 ::ffff:203.0.113.5";
-        String closed = " 10.8.0.1 172.17.0.1 192.168.1.1 100.64.0.1 127.0.0.2 FD7A:115c::1 fe80::1 ::1";
+    void theScriptsProtectAWildcardAndAnUnassignedAddressAsPublicOnes() {
+        assertThat(publicByTheScripts("0.0.0.0 :: fd::1")).isEqualTo("0.0.0.0 :: fd::1");
+    }
+
+    private static String publicByTheScripts(String addresses) {
         String script =
                 ". helm-free-deploy/lib/addresses.sh; for one in $1; do ! is_public_address $one || echo $one; done";
-
-        assertThat(Bootstrapped.script(List.of("bash", "-c", script, "-", open + closed), Map.of())
+        return String.join(
+                " ",
+                Bootstrapped.script(List.of("bash", "-c", script, "-", addresses), Map.of())
                         .said()
-                        .lines())
-                .containsExactly(open.split(" "));
+                        .lines()
+                        .toList());
     }
 
     @Test
