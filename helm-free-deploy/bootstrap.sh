@@ -246,6 +246,7 @@ if [ $ONLY_CHECK = yes ]; then exit; fi
 if has_profile redis; then advise_on_redis; fi
 # Without this trap, Ctrl-C would end only the current child process, and the script would go on.
 if [ $DRY = no ]; then trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM; fi
+if [ $DRY = yes ]; then say_if_unparsed "$(etc_so_far)/watcher.yaml"; fi
 get_outrider_for_edits
 plan
 if [ $START = yes ] && [ "${UPGRADE_CHECKS_DEFAULTS:-no}" = no ]; then check_new_defaults; fi

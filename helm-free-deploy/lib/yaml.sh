@@ -24,11 +24,19 @@ outrider_on() { # DIRECTORY STEP ARGUMENT...
     fi </dev/null
 }
 
-# Prints a line such as `api: listen: 10.8.0.1:9180` for each key. The running container answers faster than a new one. Before the image of
-# this version is built, as in the dry run of an upgrade, the text without its comments has to do: the installer's own spelling is the same.
-keys_of() { # FILE
-    if [ -z "$ROOT" ] && docker exec -i bolabaden-outrider-1 outrider node keys <"$1" 2>/dev/null; then return; fi
-    outrider_alone node keys <"$1" 2>/dev/null || sed 's/^#.*//; s/[[:space:]]#.*//' "$1"
+# Prints a line such as `api: listen: 10.8.0.1:9180` for each key. The running container answers faster than a new one.
+parsed_keys() { # FILE
+    { [ -z "$ROOT" ] && docker exec -i bolabaden-outrider-1 outrider node keys <"$1" || outrider_alone node keys <"$1"; } 2>/dev/null
+}
+
+# Where no Outrider runs and this version's image is not built yet, the text without its comments has to do. The installer's own spelling
+# is the same, and the defaults of a stopped node depend on it.
+keys_of() { parsed_keys "$1" || sed 's/^#.*//; s/[[:space:]]#.*//' "$1"; } # FILE
+
+say_if_unparsed() { # FILE
+    if [ -s "$1" ] && ! parsed_keys "$1" >/dev/null; then
+        say "no Outrider can read $1 now, so this plan misses the keys that you have spelled otherwise than the installer"
+    fi
 }
 
 # Each file's text when it was last read, and its keys.

@@ -86,7 +86,7 @@ class TraefikEntryPointNamesTest {
         Bootstrapped.Ended real = Bootstrapped.run(root, without);
 
         assertThat(dry.exit()).as(dry.said()).isZero();
-        assertThat(dry.said()).contains("only the real run can merge and check your edits");
+        assertThat(dry.said()).contains("no Outrider can read", "only the real run can merge and check your edits");
         assertThat(real.exit()).isEqualTo(2);
         assertThat(real.said()).contains("nothing was changed", "--executable");
         assertThat(Bootstrapped.tree(root)).isEqualTo(before);
