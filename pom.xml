@@ -15,7 +15,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The newest release whose artefacts all resolved. 3.40 lacks quarkus-messaging, and 4.0 further extensions. -->
-    <quarkus.version>3.37.1</quarkus.version>
+    <quarkus.version>3.37.4</quarkus.version>
     <jackson.version>2.23.1</jackson.version>
     <netty.version>4.1.142.Final</netty.version>
     <quarkus-netty.version>3.40.1.1</quarkus-netty.version>
@@ -30,7 +30,7 @@
     <openapi.version>4.3.5</openapi.version>
     <re2j.version>1.9</re2j.version>
     <httpclient.version>5.7</httpclient.version>
-    <acme4j.version>4.0.0</acme4j.version>
+    <acme4j.version>5.1.0</acme4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.54.0</errorprone.version>
@@ -709,7 +709,7 @@
         <quarkus.native.march>compatibility</quarkus.native.march>
         <!-- Without Quarkus' heap dump on SIGUSR1, which would write the keys into a file. SIGQUIT still prints the threads. -->
         <quarkus.native.monitoring>none</quarkus.native.monitoring>
-        <!-- -O2: the executable is a quarter larger than with -Os, and takes 12 to 18 % less CPU. The default policy of the
+        <!-- docs/development/decisions.md has the reason for -O2. The default policy of the
              collector makes every few collections a full one while the heap grows; this one gives those no more time than the
              young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungGenerationSizer's.
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
