@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 SCRIPT = pathlib.Path(__file__).resolve().parent / "released"
-RELEASE = "0c4a58c"
+RELEASE = "b64fe6d"
 
 
 def run_with(built):

@@ -19,7 +19,9 @@ public final class Released {
 
     /** Every release, from the oldest to the newest. */
     public static List<Path> releases() {
-        return Stream.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a", "a80d493", "19d3e08", "0c4a58c")
+        return Stream.of(
+                        "7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a", "a80d493", "19d3e08", "0c4a58c",
+                        "b64fe6d")
                 .map(Released::release)
                 .toList();
     }

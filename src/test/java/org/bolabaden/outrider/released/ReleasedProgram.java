@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** The program of the last release, which {@code .ci/released} builds; where it is absent, its tests are skipped. */
 public final class ReleasedProgram {
-    /** The commit of 0.7.0. */
-    public static final String COMMIT = "0c4a58c";
+    /** The commit of 0.8.0. */
+    public static final String COMMIT = "b64fe6d";
 
     private ReleasedProgram() {}
 
