@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.cli.change;
 
-import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.ContainerRun;
+import org.bolabaden.outrider.fleet.traefik.model.SiteTitle;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.report.overview.PathObservation;
@@ -244,8 +244,11 @@ final class ReadinessWait {
 
     private String fault(List<ServiceJson.Backend> present, Map<String, String> pages) {
         if (present.stream().allMatch(backend -> backend.status().equals(BackendVerdict.Status.ABSENT.word()))) {
-            return RefusedCopies.first(sidecar, subject -> target.names().stream().anyMatch(name -> subject.startsWith(SiteTitle.hostOf(name) + " ")))
-.orElse("its container has exited, or lacks its Traefik labels");
+            return RefusedCopies.first(
+                            sidecar,
+                            subject -> target.names().stream()
+                                    .anyMatch(name -> subject.startsWith(SiteTitle.hostOf(name) + " ")))
+                    .orElse("its container has exited, or lacks its Traefik labels");
         }
         String checks = present.stream()
                 .flatMap(backend -> backend.lastCheck().stream())

@@ -35,19 +35,24 @@ record RedeployScope(
      * @throws IOException if it means nothing on this node; the message says what to type
      */
     static RedeployScope find(
-            SidecarClient sidecar, NodeSettings settings, Optional<String> name, TypedComposeCommand compose) throws IOException {
+            SidecarClient sidecar, NodeSettings settings, Optional<String> name, TypedComposeCommand compose)
+            throws IOException {
         try {
             return of(sidecar, settings, name, compose);
         } catch (IOException absent) {
             String here = " " + settings.node();
-            throw RefusedCopies.first(sidecar, subject -> name.map(site -> site + here).equals(Optional.of(subject)))
-                    .or(() -> RefusedCopies.first(sidecar, subject -> subject.endsWith(here)).map(refusal -> absent.getMessage() + "; " + refusal))
+            throw RefusedCopies.first(
+                            sidecar, subject -> name.map(site -> site + here).equals(Optional.of(subject)))
+                    .or(() -> RefusedCopies.first(sidecar, subject -> subject.endsWith(here))
+                            .map(refusal -> absent.getMessage() + "; " + refusal))
                     .map(message -> new IOException(message, absent))
                     .orElse(absent);
         }
     }
 
-    private static RedeployScope of(SidecarClient sidecar, NodeSettings settings, Optional<String> name, TypedComposeCommand compose) throws IOException {
+    private static RedeployScope of(
+            SidecarClient sidecar, NodeSettings settings, Optional<String> name, TypedComposeCommand compose)
+            throws IOException {
         List<DrainsJson.Drain> drains = sidecar.list("/api/v1/drains", DrainsJson.Drain.class);
         DrainsLeftByFailedRedeploys left = DrainsLeftByFailedRedeploys.of(drains, settings.node());
         List<ServiceJson.Service> services = sidecar.list("/api/v1/services", ServiceJson.Service.class);

@@ -66,10 +66,10 @@ final class Database {
                 .put("com.docker.compose.oneoff", oneOff ? "True" : "False");
         if (!ports.isEmpty()) {
             labels.put("outrider.tcp", ports);
-            }
-if (!copies.equals(UNLABELLED)) {
-labels.put("outrider.copies", copies);
-}
+        }
+        if (!copies.equals(UNLABELLED)) {
+            labels.put("outrider.copies", copies);
+        }
 
         if (hasSite) {
             labels.put("outrider.http", "shop.example.org:9187");
