@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
 import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -21,7 +22,7 @@ final class CopySettingScope {
     private CopySettingScope() {}
 
     /** Returns host names, names of routers whose hosts only Traefik knows, and {@link CopySettingKeys}. */
-    static Set<String> of(Container container) {
+    static Set<String> of(Container container, CopyPolicy setting) {
         TraefikConfig labelled = LabelConfigParser.read(container.labels());
         Collection<Router> http = labelled.http().routers().values();
         List<Router> routers = Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
@@ -32,7 +33,8 @@ final class CopySettingScope {
         routers.stream().flatMap(OutriderLabels::hostsOf).forEach(keys::add);
         http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> keys.add(router.shortName()));
         keys.addAll(implied);
-        if (!container.label("traefik.enable").orElse("").equalsIgnoreCase("false")) {
+        if (!setting.staysAtHome()
+                && !container.label("traefik.enable").orElse("").equalsIgnoreCase("false")) {
             Collection<String> services = labelled.http().services().keySet();
             Stream.concat(routers.stream().map(Router::shortName), implied.stream())
                     .forEach(name -> keys.add(CopySettingKeys.ofRouter(name)));

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
-import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
 import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -69,17 +68,13 @@ public final class OutriderLabels {
     static LocalPublishedServices read(List<Container> containers, KeyedMemoizer<String, Set<String>> keys) {
         keys.begin(List.of());
         OutriderLabels labels = new OutriderLabels();
-        List<Set<String>> unlabelled = new ArrayList<>();
+
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
             CopyPolicy copyPolicy = shared ? copies(container) : CopyPolicy.THIS_NODE_ONLY;
-            Set<String> scope = keys.of(container.place(), container, () -> CopySettingScope.of(container));
-            if (copyPolicy.isSaid()) {
-                scope.forEach(key -> labels.routers.merge(key, copyPolicy, CopyPolicy::stricter));
-            } else {
-                unlabelled.add(scope);
-            }
+            keys.of(container.place(), container, () -> CopySettingScope.of(container, copyPolicy))
+                    .forEach(key -> labels.routers.merge(key, copyPolicy, CopyPolicy::stricter));
             if (!copyPolicy.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
                 container.label(PUBLIC_TCP).ifPresent(value -> labels.tcp(container, PUBLIC_TCP, value));
@@ -87,13 +82,7 @@ public final class OutriderLabels {
                 container.labels().forEach((label, value) -> labels.nameIfMisspelt(container, label, value));
             }
         }
-        // The default needs a key only beside a label. So a new container leaves the configuration of the others as it
-        // is.
-        unlabelled.removeIf(scope -> scope.stream().noneMatch(labels.routers::containsKey));
-        unlabelled.stream()
-                .flatMap(Set::stream)
-                .filter(CopySettingKeys::isOne)
-                .forEach(key -> labels.routers.merge(key, CopyPolicy.ONE_PROJECT, CopyPolicy::stricter));
+
         return new LocalPublishedServices(labels.services, labels.notReached, labels.routers, containers);
     }
 

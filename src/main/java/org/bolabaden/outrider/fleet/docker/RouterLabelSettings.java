@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -11,12 +13,15 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.HealthCheckLabels;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
+import org.bolabaden.outrider.config.registry.routes.CopySettingKeys;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
  * What Outrider's own labels say about the copies of Traefik's routers, by host name or by a router's name. Traefik
  * drops a stopped container's router later than Docker reports the stop. So each setting holds a little longer, or a
- * router that is for this node alone would be shared with the others in that moment. Immutable and pure.
+ * router that is for this node alone would be shared with the others in that moment. A router's own setting holds for
+ * as long as Traefik has it, or a pool's stopped copy would seem to lack its label. Immutable and pure.
  *
  * @param settings those of the running containers, and of those that have just stopped
  * @param stopped when each of the latter stopped
@@ -34,18 +39,35 @@ public record RouterLabelSettings(Map<String, CopyPolicy> settings, Map<String, 
                 saved, saved.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Instant.EPOCH)));
     }
 
-    /** Takes the settings of the containers that run now. */
-    public RouterLabelSettings after(Map<String, CopyPolicy> running, Instant now) {
+    /**
+     * Takes the settings of the containers that run now. The default is left out, so that a new container without a label
+     * changes the configuration of no other.
+     *
+     * @param traefik empty if it has not been read
+     */
+    public RouterLabelSettings after(Map<String, CopyPolicy> running, Optional<TraefikConfig> traefik, Instant now) {
         Map<String, CopyPolicy> all = new HashMap<>(running);
+        all.values().removeIf(setting -> !setting.isSaid());
+        Map<String, CopyPolicy> left = new HashMap<>(settings);
+        left.keySet().removeIf(running::containsKey);
+        Optional<Set<String>> loaded = traefik.filter(_ -> !left.isEmpty()).map(RouterLabelSettings::keysOf);
         Map<String, Instant> lately = new HashMap<>();
-        settings.forEach((name, setting) -> {
-            Instant since = stopped.getOrDefault(name, now);
-            if (!running.containsKey(name) && !since.plus(AFTER_THE_STOP).isBefore(now)) {
-                all.put(name, setting);
-                lately.put(name, since);
+        left.forEach((key, setting) -> {
+            Instant since = stopped.getOrDefault(key, now);
+            if (!since.plus(AFTER_THE_STOP).isBefore(now)
+                    || loaded.map(keys -> keys.contains(key)).orElse(CopySettingKeys.isOne(key))) {
+                all.put(key, setting);
+                lately.put(key, since);
             }
         });
         return new RouterLabelSettings(all, lately);
+    }
+
+    private static Set<String> keysOf(TraefikConfig traefik) {
+        return Stream.concat(traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
+                .flatMap(router -> Stream.of(
+                        CopySettingKeys.ofRouter(router.shortName()), CopySettingKeys.ofService(router.service())))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the configuration with these settings and those labels among its rules for discovery. */

@@ -8,7 +8,7 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
 
     /** What is noted. */
     public enum Kind implements LowerCaseEnum {
-        /** The container runs in that Compose project, which the claim to a host name does not tell. */
+        /** The container runs in that Compose project, which neither its claim to a host name nor the record tells. */
         RUNS,
         /** The container was refused while the holder's node could not record that, or is hidden beside the holder. */
         REFUSED,

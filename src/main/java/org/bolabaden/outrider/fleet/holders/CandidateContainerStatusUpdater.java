@@ -61,7 +61,12 @@ record CandidateContainerStatusUpdater(StoredHolders before, HolderStep step) {
     private boolean applies(CandidateContainerStatus.Kind kind, HolderRecord holder, HolderCandidate own) {
         return switch (kind) {
             case RUNS ->
-                !own.place().isPort() && own.id().application().project().isPresent();
+                !own.place().isPort()
+                        && own.id().application().project().isPresent()
+                        && step.candidates()
+                                .at(holder.place())
+                                .anyMatch(other -> other.node().equals(own.node())
+                                        && !holder.id().covers(other.id()));
 
             case REMOVED -> holder.state() == HolderRecord.State.REMOVED && holder.is(own) && lingers(own);
             case REFUSED ->

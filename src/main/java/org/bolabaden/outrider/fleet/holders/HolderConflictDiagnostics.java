@@ -106,6 +106,9 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
     }
 
     private Cause secondCopy(HolderCandidate candidate) {
+        boolean early = !step.fleet().filtered()
+                && !holder.place().isByOwnLabel()
+                && candidate.node().equals(step.fleet().self());
         boolean unseen = !holder.place().isPort()
                 && candidate.id().application().project().isEmpty();
         return Cause.ofConfiguration(
@@ -114,6 +117,7 @@ record HolderConflictDiagnostics(HolderStep step, HolderRecord holder, Instant s
                 "a second copy of " + name() + " on " + candidate.node() + " is denied traffic",
                 text().whyRefused(candidate),
                 "If " + candidate.id() + " was started by mistake, run 'docker compose down' for it."
+                        + (early ? " This node's own Traefik still serves it for some seconds after each start." : "")
                         + (unseen
                                 ? " Without discovery.docker, set the header " + CopyPolicy.HEADER
                                         + " in place of the label."

@@ -106,7 +106,8 @@ public final class FleetRoutingCalculator {
                 .isPresent();
         return input.own()
                 .docker()
-                .map(docker -> last.after(docker.routers(), input.now()))
+                .map(docker ->
+                        last.after(docker.routers(), input.own().traefik().map(TraefikPollResult::config), input.now()))
                 .orElse(asksDocker ? last : RouterLabelSettings.NONE);
     }
 

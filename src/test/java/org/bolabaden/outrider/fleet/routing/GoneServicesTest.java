@@ -190,6 +190,10 @@ class GoneServicesTest {
         return new Listed("shop", label.text, state, false);
     }
 
+    private static Listed pooled(Label label, String state) {
+        return new Listed("shop", label.text + ", 'outrider.copies': 'pool'", state, false);
+    }
+
     private static Listed site(String name, String rule, String state) {
         return new Listed(name, "'traefik.http.routers.%s.rule': '%s'".formatted(name, rule), state, false);
     }
@@ -439,8 +443,10 @@ class GoneServicesTest {
     @ParameterizedTest
     @EnumSource
     void besideACopyAStoppedCopyIsNoFaultAndACrashedOneIsWorthALook(Label label) throws Exception {
-        other.has(shop(label, RUNS));
-        runsAndEnds(label, CRASHED);
+        other.has(pooled(label, RUNS));
+        owner.has(pooled(label, RUNS));
+        seconds(3);
+        owner.has(pooled(label, CRASHED));
         after(A_DAY);
 
         assertThat(other.down()).isEmpty();
@@ -448,7 +454,9 @@ class GoneServicesTest {
                 .extracting(Cause::title)
                 .containsExactly("a copy of " + label.service + " on node1 has failed");
 
-        runsAndEnds(label, STOPPED);
+        owner.has(pooled(label, RUNS));
+        seconds(3);
+        owner.has(pooled(label, STOPPED));
         after(A_DAY);
 
         assertThat(other.gone().all()).isEmpty();

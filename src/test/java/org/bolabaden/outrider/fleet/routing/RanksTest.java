@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** node2 has a host name, and another application on node1 asks for it too. */
+/** node2 has a host name, and another application on node1 asks for it too. Their HTTP routers say that they are pools, so that no holder decides. */
 class RanksTest {
 
     private static final String HOST = "shop.example.org";
@@ -77,11 +77,16 @@ class RanksTest {
         }
 
         private ApiConfigParser.Lists lists(Label kind, String matcher, String server) {
-            String router = "[{name: %s@docker, rule: '%s(`%s`)', entryPoints: [websecure], service: app, tls: {}}]";
+            String router =
+                    "[{name: %s@docker, rule: '%s(`%s`)', entryPoints: [websecure], service: app, tls: {}, middlewares: [%s]}]";
             return Configs.lists(
-                    runs && label == kind ? router.formatted(name, matcher, HOST) : "[]",
+                    runs && label == kind
+                            ? router.formatted(name, matcher, HOST, kind == Label.HTTP_ROUTER ? "pool@docker" : "")
+                            : "[]",
                     "[{name: app@docker, loadBalancer: {servers: [" + server + "]}}]",
-                    "[]");
+                    kind == Label.HTTP_ROUTER
+                            ? "[{name: pool@docker, headers: {customRequestHeaders: {X-Outrider-Copies: pool}}}]"
+                            : "[]");
         }
 
         void restart() throws Exception {

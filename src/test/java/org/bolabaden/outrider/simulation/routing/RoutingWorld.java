@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -24,6 +25,7 @@ final class RoutingWorld {
     // A change needs some ten rounds to reach all proxies, so the next event often meets a fleet that is in the middle
     // of it.
     private static final int MAX_ROUNDS_BETWEEN_EVENTS = 16;
+    private static final int MAX_PAUSE = 30;
     private static final int MAX_ROUNDS_TO_REST = 100;
 
     private final SimulatedFleet fleet;
@@ -263,10 +265,23 @@ final class RoutingWorld {
     }
 
     private void settle() {
-        if (!rounds(MAX_ROUNDS_TO_REST)) {
+        boolean rests = rounds(MAX_ROUNDS_TO_REST);
+        for (int second = 0; rests && second < MAX_PAUSE && isSwitching(); second++) {
+            fleet.pass(Duration.ofSeconds(1));
+            fleet.machines.forEach(machine -> machine.outrider.ifPresent(OutriderProcess::tick));
+            rests = rounds(MAX_ROUNDS_TO_REST);
+        }
+        if (!rests || isSwitching()) {
             throw new BrokenRule(RoutingRule.SAME_OWNERS, "the nodes do not come to rest");
         }
         fleet.machines.forEach(machine -> machine.outrider.ifPresent(OutriderProcess::requireTrueOverview));
+    }
+
+    private boolean isSwitching() {
+        return fleet.machines.stream()
+                .flatMap(machine -> machine.outrider.stream())
+                .anyMatch(outrider ->
+                        SimulatedDecisions.isSwitching(outrider.last().routing()));
     }
 
     /** Runs at most that many rounds, and returns true if one of them changed nothing. */

@@ -97,11 +97,9 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Ma
         CopyPolicy ofService = labelled.getOrDefault(
                 CopySettingKeys.ofService(router.service()), unlabelled ? CopyPolicy.ONE_PROJECT : CopyPolicy.UNSAID);
         CopyPolicy setting = labelled.getOrDefault(key, ofService);
-        // A file's router may share a container that keeps its own hosts to its node.
-        if (!setting.staysAtHome()) {
-            ofContainers.put(key, setting);
-            hosts.forEach(host -> ofContainers.merge(host, setting, CopyPolicy::stricter));
-        }
+
+        ofContainers.put(key, setting);
+        hosts.forEach(host -> ofContainers.merge(host, setting, CopyPolicy::stricter));
     }
 
     /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */

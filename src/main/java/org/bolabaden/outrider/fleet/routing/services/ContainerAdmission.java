@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +59,10 @@ public final class ContainerAdmission {
             Map<String, String> labels = judge.labelsFor(listed);
             if (!labels.isEmpty()) {
                 withheld.put(listed, labels);
-            } else if (listed.isForTraefik() && listed.runs() && judge.comesSecond(listed)) {
+            } else if (listed.isForTraefik()
+                    && listed.runs()
+                    && listed.container().health() == Container.Health.READY
+                    && judge.comesSecond(listed)) {
                 refused.add(Map.entry(listed, Optional.empty()));
             } else if (listed.isForTraefik()) {
                 admitted.add(listed);
@@ -104,6 +108,7 @@ public final class ContainerAdmission {
         private final HostNameOwnershipRules ownership;
         private final Map<String, Container> running = new HashMap<>();
         private final Map<String, Router> loaded = new HashMap<>();
+        private final Set<String> seen = new HashSet<>();
 
         private final Map<Map.Entry<ClaimedHost, String>, ListedContainer> firstByRule = new HashMap<>();
 
@@ -113,8 +118,14 @@ public final class ContainerAdmission {
             known.running().forEach(container -> running.put(container.place(), container));
             Stream.of(known.traefik().http(), known.traefik().tcp())
                     .flatMap(routing -> routing.routers().values().stream())
-                    .filter(router -> router.enabled() && router.provider().equals(LabelConfigParser.PROVIDER))
-                    .forEach(router -> loaded.put(RequestedRouter.key(router.protocol(), router.shortName()), router));
+                    .filter(router -> router.provider().equals(LabelConfigParser.PROVIDER))
+                    .forEach(router -> {
+                        String key = RequestedRouter.key(router.protocol(), router.shortName());
+                        seen.add(key);
+                        if (router.enabled()) {
+                            loaded.put(key, router);
+                        }
+                    });
         }
 
         /**
@@ -143,7 +154,7 @@ public final class ContainerAdmission {
         }
 
         private boolean isDecided(ListedContainer first, ListedContainer second) {
-            return isKnown(second) && routersOf(first).stream().anyMatch(router -> loaded.containsKey(router.key()));
+            return isKnown(second) && routersOf(first).stream().anyMatch(router -> seen.contains(router.key()));
         }
 
         private RequestedRouter withDefaultRule(RequestedRouter labelled) {

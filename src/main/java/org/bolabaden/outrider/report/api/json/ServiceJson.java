@@ -82,7 +82,7 @@ public final class ServiceJson {
      * @param traffic its traffic in the last minute on this node; absent if no proxy reports it
      * @param fromContainers how a container on this node reaches it; absent unless it is a tcp service
      * @param actions what Outrider does to its backend in a hand-written haproxy.cfg; absent if it has none there
-     * @param single the label or the mount for which only one copy gets clients; absent if another may
+     * @param single why only one copy gets clients; absent if another may
      */
     public record Service(
             String name,

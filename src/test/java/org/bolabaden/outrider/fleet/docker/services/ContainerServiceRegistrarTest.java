@@ -120,22 +120,20 @@ class ContainerServiceRegistrarTest {
     }
 
     @Test
-    void ifOneCopySaysOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
+    void ofCopiesThatSayOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
         Port port = port(6379, 16379, "");
+        Container inTurn = new Container(
+                "cache",
+                "web-cache-1",
+                "redis",
+                Map.of("outrider.tcp", "6379", "outrider.copies", "One-at-a-time"),
+                List.of(port),
+                false,
+                Optional.empty());
         PublishedPortService younger =
-                labelled("outrider.tcp", "6379", port).published().getFirst().since(Instant.EPOCH.plusSeconds(60));
+                OutriderLabels.read(List.of(inTurn)).published().getFirst().since(Instant.EPOCH.plusSeconds(60));
         ArrayNode report = JsonNodeFactory.instance.arrayNode();
-        PublishedServicesJson.write(
-                OutriderLabels.read(List.of(new Container(
-                                "cache",
-                                "web-cache-1",
-                                "redis",
-                                Map.of("outrider.tcp", "6379", "outrider.copies", "One-at-a-time"),
-                                List.of(port),
-                                false,
-                                Optional.empty())))
-                        .published(),
-                report);
+        PublishedServicesJson.write(OutriderLabels.read(List.of(inTurn)).published(), report);
 
         Service service = merged(Map.of(ONE, List.of(younger), TWO, PublishedServicesJson.read(report)))
                 .service(new ServiceName("cache"))
@@ -163,7 +161,9 @@ class ContainerServiceRegistrarTest {
         LocalPublishedServices own = OutriderLabels.read(List.of(new Container(
                 "cache", "cache", "redis", labels, List.of(port(6379, 16379, "")), false, Optional.empty())));
 
-        assertThat(own.routers()).isEqualTo(Map.of("ui.example.org", meant, "db.example.org", meant));
+        assertThat(own.routers())
+                .containsKeys("ui.example.org", "db.example.org")
+                .allSatisfy((_, setting) -> assertThat(setting).isEqualTo(meant));
         assertThat(own.published()).hasSize(published);
         assertThat(own.notReached()).hasSize(refused);
     }
