@@ -21,7 +21,7 @@ new_defaults() {
 affected_services() { # NEW IMAGE, PRESENT DEFAULTS
     local container=bolabaden-outrider-1
     docker run --rm --pull never --network host --user 0:0 --cap-drop ALL --cap-add DAC_OVERRIDE --read-only --tmpfs /tmp --no-healthcheck \
-        --security-opt label=disable --label traefik.enable=false --volumes-from $container:ro \
+        --security-opt label=disable --label traefik.enable=false --volumes-from $container:ro -v /var/run/docker.sock:/var/run/docker.sock:ro \
         --env-file <(docker inspect -f '{{range .Config.Env}}{{println .}}{{end}}' $container | grep -E '^OUTRIDER_\w+=') \
         "$1" node affected "--present=$2" </dev/null
 }

@@ -33,6 +33,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonOutputBaseCommand;
 import org.bolabaden.outrider.cli.command.VulnerableProxyVersions;
+import org.bolabaden.outrider.cli.nodes.ChangedDefault;
 import org.bolabaden.outrider.cli.offline.BackendHealthSnapshot;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarHaproxySocketLookup;
@@ -197,6 +198,9 @@ public final class LintCommand extends JsonOutputBaseCommand {
                 .findFirst()
                 .ifPresent(template -> warn(RateLimitWarnings.of(models.apply(template))));
         warn(discoveryWarnings(settings));
+        if (where.equals(configOption())) {
+            warn(ChangedDefault.warnings(settings, registry));
+        }
         warn(releaseWarnings(haproxy, routerPlanner));
         List<RenderPreview> previews =
                 OutputUpdaterFactory.forLint(settings, routerPlanner).preview(templates, models);

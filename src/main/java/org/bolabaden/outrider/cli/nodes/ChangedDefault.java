@@ -1,15 +1,19 @@
 package org.bolabaden.outrider.cli.nodes;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The defaults that change what a service of the last release does. An upgrade lists the services that they would
- * change, and stops. Nodes know each other's constants by name, so never rename one. Pure.
+ * change, and stops. Nodes know each other's constants by name, so never rename one.
  */
-enum ChangedDefault implements LowerCaseEnum {
+public enum ChangedDefault implements LowerCaseEnum {
     /** Copies share their clients only where the owner has said so. */
     DECLARED_POOLS;
 
@@ -33,6 +37,20 @@ enum ChangedDefault implements LowerCaseEnum {
     /** Returns the names of all defaults that this version has. */
     static Stream<String> words() {
         return Stream.concat(OF_THE_LAST_RELEASE.stream(), Stream.of(values()).map(ChangedDefault::word));
+    }
+
+    /** Returns a line for each finding in this node's state, for an owner who upgrades without the installer. */
+    public static List<String> warnings(NodeSettings settings, Registry registry) {
+        try {
+            return findings(NodeBeforeUpgrade.read(settings, registry, UnaryOperator.identity()), Set.of()).stream()
+                    .map(finding -> finding.change() + " " + finding.fix())
+                    .toList();
+        } catch (IOException unreadable) {
+            return settings.discovery().isEmpty()
+                    ? List.of()
+                    : List.of("the running copies are not checked for the label outrider.copies: "
+                            + unreadable.getMessage());
+        }
     }
 
     /** Returns what the defaults would change that the node does not have yet. */

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli.nodes;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,10 +42,13 @@ abstract class ChangedDefaultsCommand extends BaseCommand {
         @Option(names = "--present", description = "What 'node defaults' of the running version prints")
         String present = "";
 
+        @Option(names = "--docker", description = "Docker's own socket, which answers even if the filter is down")
+        Path docker = Path.of("/var/run/docker.sock");
+
         @Override
         public Integer call() throws IOException, ConfigurationException {
             NodeSettings settings = files().settings();
-            NodeBeforeUpgrade node = NodeBeforeUpgrade.read(settings, files().registry(settings));
+            NodeBeforeUpgrade node = NodeBeforeUpgrade.read(settings, files().registry(settings), _ -> docker);
             return print(ChangedDefault.findings(node, Set.copyOf(List.of(present.split(",", -1)))).stream()
                     .flatMap(finding -> Stream.of(finding.change(), finding.fix())));
         }

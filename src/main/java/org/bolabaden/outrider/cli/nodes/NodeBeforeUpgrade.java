@@ -5,10 +5,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.DockerApi;
+import org.bolabaden.outrider.fleet.docker.DockerFilter;
+import org.bolabaden.outrider.fleet.docker.RefusedContainers;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
@@ -20,24 +27,44 @@ import org.bolabaden.outrider.support.observe.Event;
  * What a node runs, according to the files of its sidecar, which may be of the last release.
  *
  * @param formerPools the ids of the claims that 0.8.0 stores as {@code pool}, although no label says so
+ * @param containers the running ones; none if the node does not ask Docker
+ * @param refused those that the installer's filter keeps from Traefik
  */
 record NodeBeforeUpgrade(
-        NodeName name, Registry registry, SavedRouting saved, Set<String> formerPools, PrimaryStateFile primaries) {
+        NodeName name,
+        Registry registry,
+        SavedRouting saved,
+        Set<String> formerPools,
+        PrimaryStateFile primaries,
+        List<Container> containers,
+        RefusedContainers refused) {
     private static final StateFile<Owners> OWNERS = StateFile.of(Owners.class, "owners");
 
     @RegisterForReflection
     private record Owners(List<String> formerPools) implements JsonRecord {}
 
-    /** Reads the state directory, and changes nothing there. */
-    static NodeBeforeUpgrade read(NodeSettings settings, Registry registry) throws IOException {
+    /**
+     * Reads the state directory and Docker's containers, and changes nothing.
+     *
+     * @param docker gives the socket to ask in place of the one in the settings
+     */
+    static NodeBeforeUpgrade read(NodeSettings settings, Registry registry, UnaryOperator<Path> docker)
+            throws IOException {
         Path state = settings.stateDir();
+        SavedRouting saved = settings.discovery().isEmpty() ? SavedRouting.NONE : saved(state);
+        Optional<Path> socket = settings.discovery()
+                .flatMap(DiscoverySettings::docker)
+                .filter(_ -> saved.owners().self().isPresent())
+                .map(docker);
         return new NodeBeforeUpgrade(
                 registry.nameOf(settings.node()),
                 registry,
-                settings.discovery().isEmpty() ? SavedRouting.NONE : saved(state),
+                saved,
                 OWNERS.read(state.resolve("owners.json"), owners -> Set.copyOf(owners.formerPools()))
                         .orElse(Set.of()),
-                PrimaryStateFile.read(PrimaryStateFile.in(state)));
+                PrimaryStateFile.read(PrimaryStateFile.in(state)),
+                socket.isPresent() ? new DockerApi(socket.get()).containers() : List.of(),
+                DockerFilter.of(settings).map(DockerFilter::saved).orElse(RefusedContainers.NONE));
     }
 
     private static SavedRouting saved(Path state) throws IOException {

@@ -66,6 +66,10 @@ public record RefusedContainers(Map<String, String> entries) {
         return entries.containsKey(nameOf(container)) || entries.containsKey(container.id());
     }
 
+    public boolean hasNameOf(Container container) {
+        return entries.containsKey("/" + container.place());
+    }
+
     /** Returns true if Traefik sees the container in the same way with either list. */
     public boolean treatsAlike(RefusedContainers other, ListedContainer container) {
         return has(container) == other.has(container)

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.InstalledNode;
@@ -17,49 +19,95 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Before an upgrade, this build lists the services of a running release that its defaults would change. */
 class ChangedDefaultsIT {
-    private static final String NOTES = "traefik.http.routers.notes.rule=Host(`notes.example.org`)";
+    private static final String POOL = "outrider.copies=pool";
 
     private FleetNode alder;
 
     @Test
-    void aPoolWithoutTheLabelStopsTheUpgradeUntilItHasIt(@TempDir Path directory) throws IOException {
+    void eachPoolWithoutTheLabelIsListedUntilItHasIt(@TempDir Path directory) throws IOException {
         try (Fleet fleet = Fleet.installed(directory, 2)) {
             alder = fleet.node(1);
             for (FleetNode node : fleet.nodes()) {
                 node.outrider().program(ReleasedProgram.command());
-                node.docker().run("notes", NOTES);
+                runCopies(node);
             }
+            alder.docker().run("lone", site("lone"));
+            Stream.of("blue", "green").forEach(project -> {
+                alder.docker().run(project, release("shop", project));
+                alder.docker().run(withVolume(alder, project + "-trial", release("trial", project)));
+            });
             fleet.start();
-            Reports.eventually(
-                    () -> assertThat(Files.readString(state("discovered.json"))).contains("alder", "birch", "notes"));
-            becomeAFormerPool();
 
-            Reports.eventually(() -> assertThat(affected(""))
-                    .matches("notes.example.org on alder .* with birch.*\n.*'outrider.copies: pool'.*\n"));
+            awaitListed("wiki.example.org", "issues.example.org", "shop.example.org", "cache");
+            assertThat(typed("lint"))
+                    .containsPattern("warning: wiki.example.org on alder .* on birch.*'outrider.copies: pool'");
             assertThat(affected(typed("node", "defaults").strip())).isEmpty();
 
-            alder.docker().remove("notes");
-            alder.docker().run("notes", NOTES, "outrider.copies=pool");
-            Reports.eventually(() -> assertThat(affected("")).isEmpty());
+            keepTheWikiAsAPoolWithData();
+            awaitListed("wiki.example.org", "issues.example.org", "shop.example.org", "cache");
+
+            alder.docker().remove("wiki");
+            alder.docker().run("wiki", site("wiki"), POOL);
+            alder.docker().remove("green");
+            awaitListed("issues.example.org", "cache");
         }
     }
 
-    /** The release takes a state without this key for that of its predecessor, which pooled containers with data. */
-    private void becomeAFormerPool() throws IOException {
-        alder.outrider().stop();
-        Files.writeString(
-                state("owners.json"), Files.readString(state("owners.json")).replace("former_pools", "other"));
-        alder.docker().remove("notes");
-        alder.docker().run(alder.docker().container("notes", NOTES).mounting(Mount.volume("notes_data", "/data")));
-        alder.outrider().start();
+    private static void runCopies(FleetNode node) {
+        node.docker().run("wiki", site("wiki"));
+        node.docker().run("blog", site("blog"), POOL);
+        node.docker().run(withVolume(node, "notes", site("notes")));
+        node.docker()
+                .run(
+                        "forum",
+                        site("forum"),
+                        "traefik.http.routers.forum.middlewares=copies",
+                        "traefik.http.middlewares.copies.headers.customrequestheaders.X-Outrider-Copies=pool");
+        node.docker().run("tracker", "traefik.http.services.tracker.loadbalancer.server.port=9000");
+        node.label(
+                "tracker", "http: {routers: {issues: {rule: 'Host(`issues.example.org`)', service: tracker@docker}}}");
+        node.docker()
+                .run(node.docker()
+                        .container("cache", "traefik.enable=false", "outrider.tcp=11211:9000")
+                        .publishedAt(9301));
     }
 
-    private Path state(String file) {
-        return alder.installed().path(InstalledNode.STATE + "/outrider/" + file);
+    /** The release takes a state without this key for that of its predecessor, which pooled containers with data. */
+    private void keepTheWikiAsAPoolWithData() throws IOException {
+        Path owners = alder.installed().path(InstalledNode.STATE + "/outrider/owners.json");
+        alder.outrider().stop();
+        Files.writeString(owners, Files.readString(owners).replace("former_pools", "other"));
+        alder.docker().remove("wiki");
+        alder.docker().run(withVolume(alder, "wiki", site("wiki")));
+        alder.outrider().start();
+        Reports.eventually(
+                () -> assertThat(alder.outrider().run("status").text()).contains("two copies of wiki"));
+    }
+
+    private static String site(String name) {
+        return "traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(name);
+    }
+
+    private static String[] release(String name, String project) {
+        return new String[] {
+            site(name),
+            "traefik.http.services." + name + ".loadbalancer.server.port=9000",
+            "com.docker.compose.project=" + project
+        };
+    }
+
+    private static Container withVolume(FleetNode node, String name, String... labels) {
+        return node.docker().container(name, labels).mounting(Mount.volume(name + "_data", "/data"));
+    }
+
+    private void awaitListed(String... names) {
+        Reports.eventually(() -> assertThat(affected("").lines().filter(line -> !line.startsWith("If the copies")))
+                .map(line -> line.split(" ", 2)[0])
+                .containsExactlyInAnyOrder(names));
     }
 
     private String affected(String present) {
-        return typed("node", "affected", "--present=" + present);
+        return typed("node", "affected", "--present=" + present, "--docker", "/run/docker-filter/docker.sock");
     }
 
     private String typed(String... arguments) {
