@@ -28,7 +28,7 @@ services:
   traefik:
     <<: *service
     profiles: [edge]
-    image: docker.io/library/traefik:v3.7.20
+    image: docker.io/library/traefik:v3.7.23
     # On the host's network Traefik binds the public ports itself, and logs the clients' real addresses.
     network_mode: host
     read_only: true
@@ -57,7 +57,7 @@ services:
     <<: *service
     profiles: [edge]
     # Keep this version equal to the HAProxy in Outrider's image, which validates the configuration for this container.
-    image: docker.io/library/haproxy:3.2.30
+    image: docker.io/library/haproxy:3.2.31
     network_mode: host
     read_only: true
     # The image's own user. Its sockets are given to its group, which outrider is in.
@@ -86,7 +86,7 @@ services:
     build:
       context: ..
       dockerfile: src/main/docker/Dockerfile.edge
-      args: {OUTRIDER: "outrider:0.8.0", HAPROXY: "3.2.30"}
+      args: {OUTRIDER: "outrider:0.8.0", HAPROXY: "3.2.31"}
     # Outrider checks backends on the host's loopback too, and peers reach it at NODE_ADDRESS.
     network_mode: host
     read_only: true
@@ -114,7 +114,7 @@ services:
   docker-filter:
     <<: *service
     profiles: [discovery]
-    image: docker.io/library/haproxy:3.2.30
+    image: docker.io/library/haproxy:3.2.31
     network_mode: none
     read_only: true
     # The filter runs as root to open Docker's socket. Traefik opens the filter's socket as root, and Outrider by the group 65532.
@@ -184,7 +184,7 @@ services:
   prometheus:
     <<: *service
     profiles: [observability]
-    image: docker.io/prom/prometheus:v3.16.0
+    image: docker.io/prom/prometheus:v3.17.0
     network_mode: host
     read_only: true
     user: "65534:65534"
@@ -201,7 +201,7 @@ services:
   loki:
     <<: *service
     profiles: [observability]
-    image: docker.io/grafana/loki:3.7.8
+    image: docker.io/grafana/loki:3.7.9
     network_mode: host
     read_only: true
     user: "10001:10001"
@@ -222,7 +222,7 @@ services:
   loki-gate:
     <<: *service
     profiles: [loki-gate]
-    image: docker.io/library/haproxy:3.2.30
+    image: docker.io/library/haproxy:3.2.31
     network_mode: host
     read_only: true
     user: "99:99"
@@ -239,7 +239,7 @@ services:
   alloy-filter:
     <<: *service
     profiles: [observability, logs]
-    image: docker.io/library/haproxy:3.2.30
+    image: docker.io/library/haproxy:3.2.31
     network_mode: none
     read_only: true
     user: "0:0"
@@ -253,7 +253,7 @@ services:
   alloy:
     <<: *service
     profiles: [observability, logs]
-    image: docker.io/grafana/alloy:v1.19.2
+    image: docker.io/grafana/alloy:v1.23.0
     network_mode: host
     # Alloy reads Docker by the socket of alloy-filter in /alloy, which is root's.
     user: "0:0"

@@ -35,7 +35,7 @@ link_images() { # FROM TO
 
 name_images() { # HOST
     local name image
-    for name in $(sed -n 's/^ *image: *//p' "$CI/../helm-free-deploy/compose.yaml") docker.io/library/{nginx:1.29,postgres:17,eclipse-temurin:25-jdk}; do
+    for name in $(sed -n 's/^ *image: *//p' "$CI/../helm-free-deploy/compose.yaml") docker.io/library/{nginx:1.31,postgres:17,eclipse-temurin:25-jdk}; do
         image=$(sed 's|.*/||; s|:.*||' <<<"$name")
         if grep -q " AS $image\$" "$CI/docker-images/Dockerfile"; then inside "$1" docker tag "stand-in/$image" "$name"; fi
     done

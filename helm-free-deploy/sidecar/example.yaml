@@ -37,8 +37,8 @@ x-sentinel: &sentinel
   depends_on: {redis2: {condition: service_healthy}, redis3: {condition: service_healthy}}
 
 services:
-  web1: {image: "docker.io/library/nginx:1.29", ports: ["127.0.0.1:8091:80"]}
-  web2: {image: "docker.io/library/nginx:1.29", ports: ["127.0.0.1:8092:80"]}
+  web1: {image: "docker.io/library/nginx:1.31", ports: ["127.0.0.1:8091:80"]}
+  web2: {image: "docker.io/library/nginx:1.31", ports: ["127.0.0.1:8092:80"]}
 
   redis1: {<<: *redis, command: [redis-server, "6391", *safe]}
   redis2: {<<: *replica, command: [redis-server, "6392", *safe, replicaof 127.0.0.1 6391], environment: [PORT=6392]}

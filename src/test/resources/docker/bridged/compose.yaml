@@ -2,12 +2,12 @@
 name: site
 
 x-application: &application
-  image: nginx:1.29
+  image: nginx:1.31
   volumes: ["./application.conf:/etc/nginx/nginx.conf:ro"]
 
 services:
   traefik:
-    image: traefik:v3.7.20
+    image: traefik:v3.7.23
     ports: ["443:443"]
     volumes:
       - ./dynamic:/dynamic:ro
@@ -27,14 +27,14 @@ services:
 
   # Added for Outrider.
   haproxy:
-    image: haproxy:3.2.30
+    image: haproxy:3.2.31
     restart: always
     network_mode: host
     command: [haproxy, -W, -S, /run/haproxy/master.sock, -f, /etc/haproxy/haproxy.cfg]
     volumes: ["/etc/haproxy:/etc/haproxy:ro", "/run/haproxy:/run/haproxy"]
 
   login:
-    image: nginx:1.29
+    image: nginx:1.31
     volumes: ["./login.conf:/etc/nginx/nginx.conf:ro"]
 
   wiki:

@@ -2,7 +2,7 @@
 name: stack
 
 x-application: &application
-  image: nginx:1.29
+  image: nginx:1.31
   networks: [web]
   volumes: ["./application.conf:/etc/nginx/nginx.conf:ro", "./certs/${NODE}:/certs:ro"]
 
@@ -15,7 +15,7 @@ volumes:
 
 services:
   proxy:
-    image: traefik:v3.7.20
+    image: traefik:v3.7.23
     container_name: proxy
     user: "${PROXY_USER:-0:0}"
     networks: [web, control]
@@ -44,12 +44,12 @@ services:
       - traefik.http.services.proxy.loadbalancer.server.port=8080
 
   docker-api:
-    image: nginx:1.29
+    image: nginx:1.31
     networks: [control]
     volumes: ["./helpers.conf:/etc/nginx/nginx.conf:ro", "/run/docker.sock:/run/docker.sock"]
 
   login:
-    image: nginx:1.29
+    image: nginx:1.31
     networks: [control]
     volumes: ["./helpers.conf:/etc/nginx/nginx.conf:ro"]
 

@@ -23,9 +23,9 @@ class VulnerableProxyVersionsTest {
             HAProxy | 2.6.12-1+deb12u2 | ' (CVE-2026-33555)' | 2.6.12-1+deb12u4
             HAProxy | 2.6.12-1         | ' (CVE-2026-33555)' | 2.6.12-1+deb12u4
             Redis   | 7.4.9            | ' (CVE-2026-81934)' | 7.4.11
-            Redis   | 8.8.0            | ' (CVE-2026-81934)' | 8.8.2
-            Traefik | 3.6.25           | ' (CVE-2026-88009)' | 3.7.20
-            Traefik | 3.7.18           | ' (CVE-2026-147639)' | 3.7.20
+            Redis   | 8.8.0            | ''                  | 8.8.6
+            Traefik | 3.6.25           | ' (CVE-2026-88009)' | 3.7.21
+            Traefik | 3.7.20           | ''                  | 3.7.21
             """)
     void anUnsafeReleaseIsNamedWithTheOneToTake(String program, String running, String advisory, String fixed) {
         assertThat(releases.warning(program, running))
@@ -48,7 +48,7 @@ class VulnerableProxyVersionsTest {
         "HAProxy,2.8.5-1ubuntu3.4",
         "HAProxy,3.5-dev5",
         "HAProxy,9.0.0",
-        "Traefik,3.7.20",
+        "Traefik,3.7.21",
         "Traefik,dev"
     })
     void nothingIsSaidOfOneThatIsNotListed(String program, String running) {

@@ -29,7 +29,7 @@ class ABadEdit {
     private static final String SITE = """
             docker run -d --restart always -l traefik.enable=true -l zone=%1$s \
                 -l 'traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)' \
-                -l traefik.http.services.%1$s.loadbalancer.server.port=80 nginx:1.29
+                -l traefik.http.services.%1$s.loadbalancer.server.port=80 nginx:1.31
             """;
 
     private static DockerHosts hosts;

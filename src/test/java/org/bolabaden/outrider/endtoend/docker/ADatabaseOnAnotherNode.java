@@ -168,7 +168,7 @@ class ADatabaseOnAnotherNode {
     void aSiteSeesAnAddressThatDependsOnTheNodeThatTheContainerMeets() {
         named("node3").sh("""
                 docker run -d --restart always --name mirror -l traefik.enable=true -l 'traefik.http.routers.mirror.rule=Host(`mirror.example.org`)' \\
-                    -l traefik.http.services.mirror.loadbalancer.server.port=80 nginx:1.29 sh -c \\
+                    -l traefik.http.services.mirror.loadbalancer.server.port=80 nginx:1.31 sh -c \\
                     'echo "server { listen 80; return 200 \\$http_x_real_ip; }" >/etc/nginx/sites-enabled/default; exec nginx -g "daemon off;"'
                 """);
         String own = client.sh(APPLICATION + "hostname -i").strip();

@@ -236,7 +236,7 @@ class ContainersWithLabels {
     void withoutTheInstallerARollbackHasComposeStartTheEarlierImage() {
         String release = """
                 mkdir -p /usr/local/store; cd /usr/local/store
-                printf 'FROM nginx:1.29\\n%2$s\\n' | docker build -q -t store:%1$d - >/dev/null
+                printf 'FROM nginx:1.31\\n%2$s\\n' | docker build -q -t store:%1$d - >/dev/null
                 cat >compose.yaml <<'END'
                 services:
                   web:
@@ -311,7 +311,7 @@ class ContainersWithLabels {
     void aPortWithALabelOfOutridersIsServedByEachHaproxy() {
         hosts.node(2)
                 .sh(
-                        "docker run -d --restart always --hostname port -p 10.8.0.2:18080:80 -l outrider.tcp=8080:80 nginx:1.29");
+                        "docker run -d --restart always --hostname port -p 10.8.0.2:18080:80 -l outrider.tcp=8080:80 nginx:1.31");
         for (DockerHost node : hosts.all()) {
             await().atMost(TraefikHosts.TIMEOUT)
                     .until(() -> node.run("grep :8080 /etc/haproxy/tcp.cfg").exit() == 0);

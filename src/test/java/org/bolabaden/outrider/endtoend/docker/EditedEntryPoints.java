@@ -46,7 +46,7 @@ class EditedEntryPoints {
     private static void start(DockerHost host, String name) {
         host.sh("""
                 docker run -d --name %1$s -l traefik.enable=true -l 'traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)' \\
-                    -l traefik.http.routers.%1$s.entrypoints=websecure -l traefik.http.services.%1$s.loadbalancer.server.port=80 nginx:1.29
+                    -l traefik.http.routers.%1$s.entrypoints=websecure -l traefik.http.services.%1$s.loadbalancer.server.port=80 nginx:1.31
                 """.formatted(name));
     }
 

@@ -138,7 +138,7 @@ class EverydayCommands {
         reader.follow(nodes.getFirst(), ManualSection.MAKE_THE_FLEET);
         reader.follow(nodes.getFirst(), ManualSection.THIRD_HOST);
         nodes.forEach(node -> node.sh("""
-                docker tag nginx:1.29 site:0
+                docker tag nginx:1.31 site:0
                 printf 'FROM site:0\\nENV VERSION=1\\n' | docker build -q -t site:1 -
                 # Without a default certificate, Traefik would make an RSA key at each change, and so be out for longer.
                 mkdir /run/alone; cp /etc/bolabaden/traefik/default.pem /run/alone

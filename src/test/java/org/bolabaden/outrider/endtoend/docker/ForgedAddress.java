@@ -19,7 +19,7 @@ record ForgedAddress(DockerHost owner, DockerHost other) {
                     -l 'traefik.http.routers.office-tools.rule=Host(`office-tools.example.org`)' \\
                     -l traefik.http.routers.office-tools.entrypoints=web -l traefik.http.routers.office-tools.middlewares=office-only \\
                     -l traefik.http.middlewares.office-only.ipallowlist.sourcerange=%s \\
-                    -l traefik.http.services.office-tools.loadbalancer.server.port=80 nginx:1.29
+                    -l traefik.http.services.office-tools.loadbalancer.server.port=80 nginx:1.31
                 """.formatted(OFFICE));
         isRefused();
         owner.restartDocker();
@@ -37,7 +37,7 @@ record ForgedAddress(DockerHost owner, DockerHost other) {
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(claim("")).contains(" 200 "));
-        assertThat(claim("docker run --rm nginx:1.29")).contains(" 403 ");
+        assertThat(claim("docker run --rm nginx:1.31")).contains(" 403 ");
     }
 
     private String claim(String launcher) {

@@ -52,7 +52,7 @@ final class Nodes implements Cluster, AutoCloseable {
         if (nodes.isEmpty()) {
             DockerHost host = another();
             // Port 8080 of loopback is already taken, as on many real hosts.
-            host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.29");
+            host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.31");
             saidAtFirst = new ArrayList<>(reader.follow(host, ManualSection.FIRST_HOST));
             saidAtFirst.addAll(reader.follow(host, ManualSection.WITHOUT_LABELS));
         }
@@ -111,7 +111,7 @@ final class Nodes implements Cluster, AutoCloseable {
 
     /** Starts the manual's container there. */
     void serveTheSite(DockerHost host) {
-        host.sh("docker run -d --name www --restart unless-stopped -p " + host.address() + ":8080:80 nginx:1.29");
+        host.sh("docker run -d --name www --restart unless-stopped -p " + host.address() + ":8080:80 nginx:1.31");
     }
 
     DockerHosts hosts() {

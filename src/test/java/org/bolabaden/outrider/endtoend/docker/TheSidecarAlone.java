@@ -121,7 +121,7 @@ class TheSidecarAlone {
     }
 
     private void servesTheOwnersServerAtPort80(String commands) throws IOException {
-        host.sh("docker run -d --hostname shop -p 3000:80 docker.io/library/nginx:1.29");
+        host.sh("docker run -d --hostname shop -p 3000:80 docker.io/library/nginx:1.31");
         edit("compose.yaml", "(?m)^include:.*", "");
         edit(
                 "config/haproxy.cfg",

@@ -112,7 +112,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                   options: {clients: {clientAuth: {caFiles: [/client.pem], clientAuthType: RequireAndVerifyClientCert}}}
                 END
                 docker run -d --name traefik --restart always --network host -v /etc/traefik:/etc/traefik -v %1$s:/client.pem:ro \\
-                    -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.20
+                    -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.23
                 """.formatted(file("client.pem"), PublicDns.ADDRESS, CloudflareStandIn.TOKEN, file("client.key")));
     }
 
@@ -176,7 +176,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                         Stream.of(labels))
                 .map(label -> "--label 'traefik." + (label.startsWith(".") ? "http.routers." + name : "") + label + "'")
                 .collect(Collectors.joining(" "));
-        return "docker run -d --restart unless-stopped --name %1$s --hostname %1$s %2$s -v %3$s:/etc/nginx/nginx.conf:ro -v %4$s:/srv/large:ro nginx:1.29"
+        return "docker run -d --restart unless-stopped --name %1$s --hostname %1$s %2$s -v %3$s:/etc/nginx/nginx.conf:ro -v %4$s:/srv/large:ro nginx:1.31"
                 .formatted(name, words, file("nginx.conf"), file("large"));
     }
 

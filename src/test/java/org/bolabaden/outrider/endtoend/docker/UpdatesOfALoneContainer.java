@@ -36,7 +36,7 @@ class UpdatesOfALoneContainer {
     private static final String UP = "docker compose --progress quiet -f /usr/local/shop/compose.yaml up -d";
     private static final String GOOD = "sleep 5; exec nginx -g 'daemon off;'";
     private static final String FILES = """
-            mkdir -p /usr/local/shop/data; cd /usr/local/shop; docker tag nginx:1.29 shop:%1$d
+            mkdir -p /usr/local/shop/data; cd /usr/local/shop; docker tag nginx:1.31 shop:%1$d
             cat >site <<'END'
             log_format orders '$request_method $uri';
             server {

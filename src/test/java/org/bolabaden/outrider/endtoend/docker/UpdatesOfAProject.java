@@ -44,7 +44,7 @@ class UpdatesOfAProject {
     private static final String FILES = """
             mkdir -p /usr/local/store/data; cd /usr/local/store
             docker build -q -t store:%1$d - >/dev/null <<'END'
-            FROM nginx:1.29
+            FROM nginx:1.31
             HEALTHCHECK CMD bash -c 'exec 3<>/dev/tcp/127.0.0.1/80'
             LABEL release=%1$d
             CMD %2$s

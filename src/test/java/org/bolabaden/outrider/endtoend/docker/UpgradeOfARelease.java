@@ -60,7 +60,7 @@ class UpgradeOfARelease {
     /** Returns the first line of the response. */
     private static String fromAContainer(DockerHost node, int port, String request) {
         return node.sh("""
-                docker run --rm nginx:1.29 timeout 20 bash -c 'exec 3<>/dev/tcp/%s/%d; printf "%s\\r\\n\\r\\n" >&3; head -n 1 <&3'
+                docker run --rm nginx:1.31 timeout 20 bash -c 'exec 3<>/dev/tcp/%s/%d; printf "%s\\r\\n\\r\\n" >&3; head -n 1 <&3'
                 """.formatted(node.address(), port, request));
     }
 }

@@ -64,7 +64,7 @@ class WithoutTheNativeCompiler {
 
     /** Prints each port of the node's own programs that answers a container, with the status. */
     private static final String ASK_FROM_A_CONTAINER = """
-            docker run --rm -i nginx:1.29 bash <<'END' 2>/dev/null
+            docker run --rm -i nginx:1.31 bash <<'END' 2>/dev/null
             for address in 10.8.0.1 172.17.0.1; do
                 for port in 3000 3100 8082 8404 9090 9180 12345; do
                     (exec 3<>/dev/tcp/$address/$port && printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && echo $port $status)
@@ -96,7 +96,7 @@ class WithoutTheNativeCompiler {
                             "docker build makes",
                             "where to look");
             first.sh(
-                    "docker run -d -l traefik.enable=true -l 'traefik.http.routers.wiki.rule=Host(`wiki.example.org`)' --expose 80 nginx:1.29");
+                    "docker run -d -l traefik.enable=true -l 'traefik.http.routers.wiki.rule=Host(`wiki.example.org`)' --expose 80 nginx:1.31");
             awaitWords(() -> hosts.get(first, "wiki.example.org"), "200 served by");
 
             DockerHost second = hosts.up(2);

@@ -17,7 +17,7 @@ final class ComposeServices {
         return YamlFile.parse(config().replace("@NODE@", node).replace("@NODE_ADDRESS@", address));
     }
 
-    /** The line that compose.yaml pins of that image, such as 3.7 for traefik:v3.7.20. */
+    /** The line that compose.yaml pins of that image, such as 3.7 for traefik:v3.7.23. */
     static String line(String image) {
         return Pattern.compile("image: \\S+/" + image + ":v?(\\d+\\.\\d+)")
                 .matcher(new YamlFile(Path.of("helm-free-deploy/compose.yaml")).text())
