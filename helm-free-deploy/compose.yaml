@@ -143,12 +143,14 @@ services:
   redis:
     <<: *service
     profiles: [redis]
-    image: docker.io/library/redis:7.4.12-bookworm
+    image: docker.io/library/redis:8.2.13-bookworm
     network_mode: host
     read_only: true
     user: "999:999"
     # The health check needs this group to read the password.
     group_add: ["65532"]
+    # The image's entrypoint would load modules, which write into redis.conf and the snapshots. Redis 7.4 could then read neither.
+    entrypoint: ["sh", "-c", "umask 077 && exec \"$$@\"", "sh"]
     # redis.conf is in the state directory, because Redis rewrites it when its role changes.
     command: ["redis-server", "/data/redis.conf"]
     secrets: [redis_password]
@@ -166,7 +168,7 @@ services:
   sentinel:
     <<: *service
     profiles: [redis]
-    image: docker.io/library/redis:7.4.12-bookworm
+    image: docker.io/library/redis:8.2.13-bookworm
     network_mode: host
     read_only: true
     user: "999:999"

@@ -1,6 +1,6 @@
 # Two web servers, three Redis servers with their Sentinels, and a Prometheus. They have no passwords, and listen on loopback alone.
 x-redis: &redis
-  image: docker.io/library/redis:7.4-bookworm
+  image: docker.io/library/redis:8.2-bookworm
   network_mode: host
   user: redis
   volumes: ["example:/var/tmp"]

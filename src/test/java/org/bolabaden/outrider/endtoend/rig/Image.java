@@ -18,9 +18,9 @@ public record Image(List<Path> files, List<Path> onPath, List<String> entrypoint
     /** For programs that Debian has installed. */
     static final Image DEBIAN = new Image(List.of(), List.of(), List.of(), Map.of());
 
-    /** The pinned line of Redis, or Debian's where {@code .ci/redis} could not fetch it. */
+    /** The Redis of {@code .ci/redis}, or Debian's where that could not be fetched. */
     static Image redis() {
-        Path home = ComposeServices.cached("redis/" + ComposeServices.line("redis"));
+        Path home = ComposeServices.cached("redis/8.6");
         List<Path> programs = List.of(home.resolve("bin/redis-server"), home.resolve("bin/redis-sentinel"));
         return programs.stream().allMatch(Files::isExecutable)
                 ? new Image(List.of(home), programs, List.of(), Map.of())
