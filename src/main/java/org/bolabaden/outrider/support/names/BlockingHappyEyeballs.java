@@ -10,6 +10,7 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Optional;
 import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.HttpHostConnectException;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.impl.io.DefaultHttpClientConnectionOperator;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
@@ -35,10 +36,13 @@ public final class BlockingHappyEyeballs {
      */
     public static Socket connect(String host, int port, Optional<InetAddress> lastGood, Deadline deadline)
             throws IOException {
-        return connect(HappyEyeballsConnector.order(List.of(InetAddress.getAllByName(host)), lastGood), port, deadline);
+        return connect(
+                new HttpHost(host, port),
+                HappyEyeballsConnector.order(List.of(InetAddress.getAllByName(host)), lastGood),
+                deadline);
     }
 
-    static Socket connect(List<InetAddress> addresses, int port, Deadline deadline) throws IOException {
+    static Socket connect(HttpHost server, List<InetAddress> addresses, Deadline deadline) throws IOException {
         DnsResolver known = new SystemDefaultDnsResolver() {
             @Override
             public InetAddress[] resolve(String host) {
@@ -56,15 +60,17 @@ public final class BlockingHappyEyeballs {
                             TimeValue.of(HappyEyeballsConnector.HEAD_START))
                     .connect(
                             connection,
-                            new HttpHost("server", port),
+                            server,
                             null,
                             Timeout.ofMilliseconds(
                                     Math.max(1, deadline.remaining().toMillis())),
                             SocketConfig.custom().setSoTimeout(Timeout.INFINITE).build(),
                             HttpCoreContext.create());
-        } catch (SocketException failed) {
-            // The library puts a URL before the system's words.
-            throw new ConnectException(String.valueOf(failed.getMessage()).replaceFirst(".* failed: ", ""));
+        } catch (HttpHostConnectException refused) {
+            // The library's message has a URL, which the callers do not want.
+            throw new ConnectException("Connection refused");
+        } catch (SocketException unreachable) {
+            throw new ConnectException(unreachable.getMessage());
         } catch (SocketTimeoutException late) {
             throw new SocketTimeoutException("Connect timed out");
         }

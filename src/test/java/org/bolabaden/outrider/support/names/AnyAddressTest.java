@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.hc.core5.http.HttpHost;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +93,10 @@ class AnyAddressTest {
                 .statusCode();
     }
 
+    private Socket blocking(Duration within, String... all) throws IOException {
+        return BlockingHappyEyeballs.connect(new HttpHost("node1", port), addresses(all), Deadline.after(within));
+    }
+
     private RequestOptions toNode1() {
         return new RequestOptions().setAbsoluteURI("http://node1:" + port + "/");
     }
@@ -133,19 +138,17 @@ class AnyAddressTest {
 
     @Test
     void aBlockingSocketPassesDeadAddresses() throws IOException {
-        try (Socket socket = BlockingHappyEyeballs.connect(
-                addresses(SILENT, REFUSING, "::1", LIVE), port, Deadline.after(TIMEOUT))) {
+        try (Socket socket = blocking(TIMEOUT, SILENT, REFUSING, "::1", LIVE)) {
             assertThat(socket.getInetAddress()).isEqualTo(InetAddress.ofLiteral(LIVE));
         }
     }
 
     @Test
     void aBlockingSocketTellsRefusalFromSilence() {
-        assertThatThrownBy(() ->
-                        BlockingHappyEyeballs.connect(addresses(REFUSING, "127.0.0.4"), port, Deadline.after(TIMEOUT)))
-                .isInstanceOf(ConnectException.class);
-        assertThatThrownBy(() -> BlockingHappyEyeballs.connect(
-                        addresses(REFUSING, SILENT), port, Deadline.after(Duration.ofMillis(200))))
+        assertThatThrownBy(() -> blocking(TIMEOUT, REFUSING, "127.0.0.4"))
+                .isInstanceOf(ConnectException.class)
+                .hasMessage("Connection refused");
+        assertThatThrownBy(() -> blocking(Duration.ofMillis(200), REFUSING, SILENT))
                 .isInstanceOf(SocketTimeoutException.class);
     }
 
