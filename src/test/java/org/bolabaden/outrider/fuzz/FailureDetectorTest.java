@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.fuzz.Judgement.Kind;
 import org.bolabaden.outrider.fuzz.ProxyFile.Proxy;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,12 +19,8 @@ import org.junit.jupiter.api.Test;
 class FailureDetectorTest {
     private static final byte[] INPUT = "input".getBytes(StandardCharsets.UTF_8);
 
+    @AutoClose
     private final FailureDetector oracle = new FailureDetector(Duration.ofSeconds(5));
-
-    @AfterEach
-    void close() {
-        oracle.close();
-    }
 
     private Kind broken(Parser parser) {
         return broken(Target.refusing("broken", IOException.class, parser));

@@ -10,18 +10,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.support.observe.Event;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class PlannerThreadTest {
     private final List<Event> events = new CopyOnWriteArrayList<>();
     private final List<ReplanRequest> planned = new CopyOnWriteArrayList<>();
-    private PlannerThread thread;
 
-    @AfterEach
-    void stop() {
-        thread.close();
-    }
+    @AutoClose
+    private PlannerThread thread;
 
     @Test
     void whatComesWhileAPlanIsMadeNeedsOneMore() throws Exception {

@@ -204,11 +204,6 @@ public final class Situation {
         return this;
     }
 
-    Situation undrained() {
-        drains = Drains.NONE;
-        return this;
-    }
-
     Situation at(Instant time) {
         now = time;
         return this;

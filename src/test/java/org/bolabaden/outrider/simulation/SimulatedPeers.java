@@ -47,11 +47,6 @@ public final class SimulatedPeers implements PeerDrainSupplier {
         change(now -> now.following(wanted, remembered, false, machine.clock().instant()));
     }
 
-    /** Whom to ask. */
-    public Set<NodeName> asked() {
-        return peers.all().stream().map(peer -> peer.node()).collect(java.util.stream.Collectors.toUnmodifiableSet());
-    }
-
     /** That one answered, with what it says of itself, over the wire's own form. */
     public void answered(NodeName peer, byte[] said) {
         try {

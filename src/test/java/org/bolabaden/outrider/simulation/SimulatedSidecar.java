@@ -3,7 +3,6 @@ package org.bolabaden.outrider.simulation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -448,11 +447,6 @@ public final class SimulatedSidecar {
     /** Whether this node seems to be cut off. */
     public boolean isolated() {
         return board.isolation().isPresent();
-    }
-
-    /** Where its state is. */
-    public Path state() {
-        return running().settings().stateDir();
     }
 
     Configuration running() {

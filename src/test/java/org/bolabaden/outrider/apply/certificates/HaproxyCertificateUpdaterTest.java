@@ -40,9 +40,7 @@ class HaproxyCertificateUpdaterTest {
         HaproxyCertificateUpdater socket = new HaproxyCertificateUpdater(runtime, certificates);
         Process haproxy = start(version, certificates);
         try {
-            await().atMost(Duration.ofMinutes(1))
-                    .ignoreExceptions()
-                    .until(() -> !runtime.request("show info").isEmpty());
+            await().ignoreExceptions().until(() -> !runtime.request("show info").isEmpty());
             assertThat(shown("shop.example.org")).contains("no-certificate.outrider.invalid");
 
             socket.follow(List.of(first));

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,8 +168,7 @@ class KeptCertificatesTest {
                         "127.0.0.1:" + port)
                 .start();
         try {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> SocketOwners.read(port).isListening());
+            await().until(() -> SocketOwners.read(port).isListening());
 
             assertThatThrownBy(() -> StartedFiles.WRITER.keepForTraefik(
                             rendered(), PemBundleCodec.forProxies(List.of(shop)), port))

@@ -17,10 +17,6 @@ final class SharedZone {
         return List.copyOf(records);
     }
 
-    List<ZoneRecord> of(RecordKey key) {
-        return records.stream().filter(record -> record.key().equals(key)).toList();
-    }
-
     /** Whether the change met what it was planned for. */
     boolean apply(ZoneChange change) {
         return switch (change) {

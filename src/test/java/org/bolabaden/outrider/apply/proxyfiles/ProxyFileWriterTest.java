@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouterFile;
 import org.bolabaden.outrider.fleet.traefik.OutriderOwnedRouters;
 import org.bolabaden.outrider.fleet.traefik.PlannedProxyFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +26,7 @@ class ProxyFileWriterTest {
     private static final HopProbeRouters HOP =
             new HopProbeRouters(List.of("websecure"), List.of("10.8.0.1"), Optional.empty());
 
+    @AutoClose
     private final ProxyFileWriter files = new ProxyFileWriter(event -> {});
 
     @TempDir
@@ -34,11 +35,6 @@ class ProxyFileWriterTest {
     @BeforeEach
     void start() {
         files.start();
-    }
-
-    @AfterEach
-    void close() {
-        files.close();
     }
 
     private void plan(long number, Path place, Map<OutriderOwnedRouterFile, Optional<OutriderOwnedRouters>> routers)

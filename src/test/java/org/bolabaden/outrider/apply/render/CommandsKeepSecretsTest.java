@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.Templates;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.process.ProcessRunner;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,12 +35,8 @@ class CommandsKeepSecretsTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private final ProcessRunner runner = new ProcessRunner();
-
-    @AfterEach
-    void close() {
-        runner.close();
-    }
 
     private Template template(List<String> validate, List<String> reload) {
         return Templates.of("in.qute", directory.resolve("out.cfg"), validate, reload);

@@ -23,7 +23,8 @@ import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.health.drain.SiteHold;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +47,10 @@ class HoldInHaproxyTest {
 
     private final int listener = FreePorts.next();
     private final int traefik = FreePorts.next();
-    private final List<AutoCloseable> opened = new ArrayList<>();
+
+    @AutoClose
+    private final Opened opened = new Opened();
+
     private HaproxyProcess haproxy;
     private HoldTable table;
 
@@ -67,7 +71,7 @@ class HoldInHaproxyTest {
                 List.of(),
                 OneAtATimeModel.NONE,
                 List.of());
-        haproxy = HaproxyProcess.of(version)
+        haproxy = opened.add(HaproxyProcess.of(version)
                 .masterWorker()
                 .section(RenderedHop.of(hop, directory).replace("maxconn 300", "maxconn 1500"), List.of())
                 .section(
@@ -76,16 +80,8 @@ class HoldInHaproxyTest {
                                 "bind 127.0.0.1:" + traefik + " accept-proxy",
                                 "http-request return hdr at %[date(0,ms)] hdr version %[fc_http_major] hdr visitor %[src] hdr mark %[req.fhdr(proxy-authenticate)]"
                                         + " hdr chain %[req.fhdr(x-forwarded-for)] hdr to %[req.fhdr(x-outrider-to)]"))
-                .start();
-        opened.add(haproxy);
+                .start());
         table = new HoldTable(haproxy.runtime());
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        for (AutoCloseable one : opened.reversed()) {
-            one.close();
-        }
     }
 
     private static Instant in(Duration time) {
@@ -104,8 +100,7 @@ class HoldInHaproxyTest {
     }
 
     private Socket send(String to, String client) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener);
-        opened.add(socket);
+        Socket socket = opened.add(new Socket(InetAddress.getLoopbackAddress(), listener));
         socket.setSoTimeout(60_000);
         new HttpMessage(
                         "POST / HTTP/1.1",
@@ -126,9 +121,7 @@ class HoldInHaproxyTest {
     }
 
     private void awaitWaiting(long requests) {
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .until(() -> table.counts(HOLD).waited() == requests);
+        await().ignoreExceptions().until(() -> table.counts(HOLD).waited() == requests);
     }
 
     @ParameterizedTest

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OneAtATimeRelay;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +48,7 @@ class HopInHaproxyTest {
     private static final Map<String, Integer> PORTS = Map.of("alder", FreePorts.next(), "birch", FreePorts.next());
     private static final Map<String, String> RELAYS = Map.of("alder", "127.64.0.1", "birch", "127.64.0.2");
 
+    @AutoClose
     private static HaproxyProcess owners;
 
     @TempDir
@@ -70,11 +71,6 @@ class HopInHaproxyTest {
             builder.section("frontend " + name, lines);
         });
         owners = builder.start();
-    }
-
-    @AfterAll
-    static void stopOwners() {
-        owners.close();
     }
 
     @AfterEach

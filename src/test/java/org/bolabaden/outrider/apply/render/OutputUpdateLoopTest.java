@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +39,8 @@ class OutputUpdateLoopTest {
 
     private NodeSettings settings;
     private Registry registry;
+
+    @AutoClose
     private OutputUpdateLoop stage;
 
     @BeforeEach
@@ -76,11 +78,6 @@ class OutputUpdateLoopTest {
                 delivered -> {},
                 routerPlanner);
         stage.start();
-    }
-
-    @AfterEach
-    void stop() {
-        stage.close();
     }
 
     private void submit(String primary, String up) {

@@ -7,8 +7,6 @@ import static org.bolabaden.outrider.apply.traefik.Renderings.service;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
@@ -19,7 +17,8 @@ import org.bolabaden.outrider.fleet.traefik.LoopbackNames;
 import org.bolabaden.outrider.fleet.traefik.PemCertificates;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,9 @@ class EdgeTest {
     @TempDir
     Path directory;
 
-    private final List<AutoCloseable> started = new ArrayList<>();
+    @AutoClose
+    private final Opened started = new Opened();
+
     private LoopbackNames names;
     private TraefikProcess node1;
     private TraefikProcess node2;
@@ -48,30 +49,18 @@ class EdgeTest {
     @BeforeEach
     void start() throws Exception {
         TraefikProcess.program();
-        names = keep(new LoopbackNames());
-        on1 = keep(WebBackend.named("on1"));
-        on2 = keep(WebBackend.named("on2"));
+        names = started.add(new LoopbackNames());
+        on1 = started.add(WebBackend.named("on1"));
+        on2 = started.add(WebBackend.named("on2"));
     }
 
     private TraefikProcess.Builder traefik() {
         return TraefikProcess.traefik().environment("HTTP_PROXY", names.url()).environment("HTTPS_PROXY", names.url());
     }
 
-    private <T extends AutoCloseable> T keep(T one) {
-        started.add(one);
-        return one;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : started.reversed()) {
-            one.close();
-        }
-    }
-
     private void plainNodes() {
-        node1 = keep(traefik().start());
-        node2 = keep(traefik().start());
+        node1 = started.add(traefik().start());
+        node2 = started.add(traefik().start());
         // Both have a local backend and the other's edge, as one registry for all nodes makes it.
         node1.write("out.yaml", onNode("node1.example.org", on1, url(DIRECT2, node2)));
         node2.write("out.yaml", onNode("node2.example.org", on2, url(DIRECT1, node1)));
@@ -128,7 +117,7 @@ class EdgeTest {
 
     @Test
     void aUrlThatLeadsBackToItsOwnNodeDoesNotGoInCircles() {
-        node1 = keep(traefik().start());
+        node1 = started.add(traefik().start());
         // The same registry on every node: here the URL is this node's own edge, and counts as local.
         node1.write(
                 "out.yaml",
@@ -143,7 +132,7 @@ class EdgeTest {
 
     @Test
     void theOwnBackendBesideAUrlToTheOwnEdgeServes() {
-        node1 = keep(traefik().start());
+        node1 = started.add(traefik().start());
         node1.write(
                 "out.yaml",
                 Renderings.on("node1.example.org")
@@ -159,7 +148,7 @@ class EdgeTest {
     @Test
     void anEdgeByHttpsIsVerifiedByTheAuthorityOfTheService() throws Exception {
         PemCertificates pem = PemCertificates.in(directory, DIRECT2);
-        node2 = keep(traefik().entryPoint("websecure").start());
+        node2 = started.add(traefik().entryPoint("websecure").start());
         node2.write(
                 "tls.yaml",
                 "tls:\n  stores:\n    default:\n      defaultCertificate: {certFile: '" + pem.certificate()
@@ -172,7 +161,7 @@ class EdgeTest {
                         .text());
         node2.awaitRouter(S + ":direct");
         String edge = "https://" + DIRECT2 + ":" + node2.port("websecure");
-        node1 = keep(traefik().start());
+        node1 = started.add(traefik().start());
 
         node1.write(
                 "out.yaml",
@@ -197,7 +186,7 @@ class EdgeTest {
     @Test
     void withAnHttpsEntryPointPlainHttpIsRedirected() throws Exception {
         PemCertificates pem = PemCertificates.in(directory, S);
-        node1 = keep(traefik().entryPoint("websecure").start());
+        node1 = started.add(traefik().entryPoint("websecure").start());
         node1.write(
                 "tls.yaml",
                 "tls:\n  stores:\n    default:\n      defaultCertificate: {certFile: '" + pem.certificate()

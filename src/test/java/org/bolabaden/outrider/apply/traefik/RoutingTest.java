@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.apply.traefik.Renderings.service;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,8 @@ import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.Asking.Answer;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,9 @@ class RoutingTest {
     private static final String S = "app.example.org";
     private static final Duration SOON = Duration.ofSeconds(10);
 
-    private final List<AutoCloseable> started = new ArrayList<>();
+    @AutoClose
+    private final Opened started = new Opened();
+
     private WebBackend local;
     private WebBackend peer;
     private TraefikProcess traefik;
@@ -50,22 +52,14 @@ class RoutingTest {
     }
 
     private TraefikProcess traefik() {
-        TraefikProcess process = TraefikProcess.traefik().oftenChanged().start();
-        started.add(process);
+        TraefikProcess process =
+                started.add(TraefikProcess.traefik().oftenChanged().start());
         return process;
     }
 
     private WebBackend backend(String name) {
-        WebBackend backend = WebBackend.named(name);
-        started.add(backend);
+        WebBackend backend = started.add(WebBackend.named(name));
         return backend;
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : started.reversed()) {
-            one.close();
-        }
     }
 
     private ServiceBuilder both() {
@@ -320,12 +314,11 @@ class RoutingTest {
         await().atMost(SOON)
                 .until(() -> traefik.logged("error").stream().anyMatch(line -> line.contains("healthChek")));
         // Nothing of the provider moves any more, the user's own files included: a start with it would have no service.
-        TraefikProcess fresh = TraefikProcess.traefik()
+        TraefikProcess fresh = started.add(TraefikProcess.traefik()
                 .oftenChanged()
                 .file("out.yaml", bad)
                 .file("mine.yaml", "http:\n  routers:\n    mine: {rule: Host(`mine`), service: noop@internal}\n")
-                .start();
-        started.add(fresh);
+                .start());
         await().atMost(SOON).until(() -> fresh.logged("error").stream().anyMatch(line -> line.contains("healthChek")));
         assertThat(fresh.live("routers", "mine")).isEmpty();
         assertThat(traefik.live("routers", "changed")).isEmpty();

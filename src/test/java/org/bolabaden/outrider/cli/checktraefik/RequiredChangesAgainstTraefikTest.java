@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -114,8 +113,7 @@ class RequiredChangesAgainstTraefikTest {
         variables.forEach(one -> command.environment().put(one.split("=", 2)[0], one.split("=", 2)[1]));
         Process traefik = command.start();
         try {
-            List<JsonNode> entryPoints = await().atMost(Duration.ofSeconds(60))
-                    .failFast("Traefik ended", () -> !traefik.isAlive())
+            List<JsonNode> entryPoints = await().failFast("Traefik ended", () -> !traefik.isAlive())
                     .ignoreExceptions()
                     .until(() -> TraefikApi.at(URI.create("http://" + address)).list("entrypoints"), any -> true);
             assertThat(entryPoints).singleElement().satisfies(one -> {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.report.notify.send.ReceivingServer;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,10 @@ class GitBranchPullerTest {
 
     private GitRepository repository;
     private Path home;
+
+    @AutoClose
     private GitBranchPuller pull;
+
     private DistributionSettings.Git git;
 
     @BeforeEach
@@ -42,11 +45,6 @@ class GitBranchPullerTest {
         home = root.resolve("state with space/distribution");
         pull = new GitBranchPuller(home, System.getenv());
         git = from(repository.url(), Optional.empty(), Optional.empty());
-    }
-
-    @AfterEach
-    void stop() {
-        pull.close();
     }
 
     private static DistributionSettings.Git from(String repo, Optional<String> path, Optional<Path> signers) {

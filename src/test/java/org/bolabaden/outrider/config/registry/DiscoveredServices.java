@@ -74,11 +74,6 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices ca(Path file) {
-        ca = Optional.of(file);
-        return this;
-    }
-
     /** Over plain HTTP besides. */
     public DiscoveredServices alsoPlain() {
         plain = true;
@@ -109,11 +104,6 @@ public final class DiscoveredServices {
 
     public DiscoveredServices allowing(String... addresses) {
         allowed = List.of(addresses);
-        return this;
-    }
-
-    public DiscoveredServices balance(BalanceAlgorithm other) {
-        balance = other;
         return this;
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,9 @@ class TraefikApiLocatorTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private TraefikProcess traefik;
+
     private TraefikApiLocator locator;
 
     @BeforeEach
@@ -34,11 +36,6 @@ class TraefikApiLocatorTest {
         traefik = TraefikProcess.traefik().entryPoint("websecure").start();
         locator =
                 new TraefikApiLocator(StartedFiles.WRITER, URI.create("http://127.0.0.1:" + traefik.port("websecure")));
-    }
-
-    @AfterEach
-    void stop() {
-        traefik.close();
     }
 
     /** Returns true if Outrider has written its own router to the API. */

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,11 +33,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RedisPrimaryReplicaMixDetectorTest {
     private static final Instant START = Instant.parse("2026-11-22T21:00:00Z");
 
+    @AutoClose
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
                     8, "outrider/test", () -> null, _ -> true, new NodeName("cedar"), OutboundAddressPolicy.ANY),
             (_, _) -> Duration.ofMinutes(1),
             _ -> {});
+
     private final List<Backend> asked = new ArrayList<>();
     private Registry registry = Registry.EMPTY;
     private final RedisPrimaryReplicaMixDetector detector =
@@ -45,11 +47,6 @@ class RedisPrimaryReplicaMixDetectorTest {
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void stop() {
-        engine.close();
-    }
 
     private CompletionStage<ProbeResult> ask(Backend backend) {
         asked.add(backend);

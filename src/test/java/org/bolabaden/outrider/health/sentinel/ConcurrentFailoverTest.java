@@ -70,7 +70,7 @@ class ConcurrentFailoverTest {
             // Mostly both become replicas of each other, and another epoch ends it half a minute later, be it with the
             // old
             // one. Or one gives way, and the sentinel that chose it names it for good, alone.
-            await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(1)).until(() -> settled(fleet, stage));
+            await().during(Duration.ofSeconds(1)).until(() -> settled(fleet, stage));
             stage.watcher().assertNeverBack();
         }
     }
@@ -198,10 +198,9 @@ class ConcurrentFailoverTest {
 
     /** Waits until one of them takes writes, and all others follow it. */
     private static void awaitOneMaster(RedisFleet fleet) {
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> fleet.redis().stream()
-                                .filter(one -> one.role().equals("master"))
-                                .count()
-                        == 1);
+        await().until(() -> fleet.redis().stream()
+                        .filter(one -> one.role().equals("master"))
+                        .count()
+                == 1);
     }
 }

@@ -131,8 +131,7 @@ class StalledFailoverDiagnosisTest {
     }
 
     private void awaitCause(String... words) {
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(stalled()).singleElement().asString().contains(words));
     }
 }

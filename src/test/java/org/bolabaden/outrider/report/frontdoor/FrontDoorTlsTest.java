@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,14 +19,11 @@ import org.junit.jupiter.api.Test;
 class FrontDoorTlsTest {
     private final FrontDoorTls client = new FrontDoorTls();
     private final TestingCertificates certificates = new TestingCertificates();
+
+    @AutoClose
     private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
     FrontDoorTlsTest() throws Exception {}
-
-    @AfterEach
-    void stop() throws IOException {
-        listener.close();
-    }
 
     @Test
     void aSessionOfTls13IsResumed() throws Exception {

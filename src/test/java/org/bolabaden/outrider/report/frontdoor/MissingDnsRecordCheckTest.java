@@ -51,7 +51,7 @@ class MissingDnsRecordCheckTest {
     }
 
     private void awaitMissing(Set<String> served, String... missing) {
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+        await().pollInSameThread().untilAsserted(() -> {
             lookups.follow(served);
             assertThat(lookups.faults(NODE::equals))
                     .extracting(SiteRequestPathFault::host)
@@ -119,7 +119,7 @@ class MissingDnsRecordCheckTest {
 
     private void awaitLookups(int count) {
         asked.clear();
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+        await().pollInSameThread().until(() -> {
             lookups.follow(both);
             return asked.size() >= count;
         });
@@ -133,7 +133,7 @@ class MissingDnsRecordCheckTest {
         awaitMissing(both, "shop.example.org");
         records.replaceAll((_, _) -> "Temporary failure in name resolution");
         records.put("shop.example.org", "Temporary failure in name resolution");
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+        await().pollInSameThread().until(() -> {
             awaitLookups(1);
             return asked.contains("shop.example.org");
         });
@@ -154,7 +154,7 @@ class MissingDnsRecordCheckTest {
         Set<String> served = Set.copyOf(names);
         lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run, () -> {}, Duration.ofMillis(200));
         zone.addAll(names);
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+        await().pollInSameThread().until(() -> {
             lookups.follow(served);
             return asked.containsAll(names);
         });
@@ -187,16 +187,15 @@ class MissingDnsRecordCheckTest {
         Set<String> served = Set.of("wiki.example.org", "shop.example.org");
         lookups = new MissingDnsRecordCheck(this::resolve, Runnable::run, () -> {}, Duration.ofDays(1));
         zone.addAll(served);
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+        await().pollInSameThread().until(() -> {
             lookups.follow(served);
             return asked.size() == 2;
         });
         zone.remove("shop.example.org");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() ->
-                        lookups.ask("shop.example.org", Duration.ofSeconds(1)).denied());
+        await().until(() ->
+                lookups.ask("shop.example.org", Duration.ofSeconds(1)).denied());
         zone.add("shop.example.org");
-        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+        await().pollInSameThread().until(() -> {
             lookups.follow(served);
             return lookups.ask("shop.example.org", Duration.ofSeconds(1))
                     .addresses()

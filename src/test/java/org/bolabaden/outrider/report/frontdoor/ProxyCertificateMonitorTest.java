@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,11 +70,14 @@ class ProxyCertificateMonitorTest {
     private final Map<BackendId, ProbeResult> lastChecks = new ConcurrentHashMap<>();
     private final ProxyCertificateInventory inventory =
             new ProxyCertificateInventory(new NoFleet(), _ -> {}, InstantSource.system());
+
+    @AutoClose
     private final ProbeEngine engine = ProbeEngine.start(
             new ProbeSettings(
                     8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), OutboundAddressPolicy.ANY),
             (_, _) -> TIMEOUT,
             _ -> {});
+
     private long now;
     /** The server that gets all handshakes, in place of the one at their address. */
     private Optional<Endpoint> answering = Optional.empty();
@@ -117,11 +120,6 @@ class ProxyCertificateMonitorTest {
         authority = new TestAuthority(directory.resolve("ca"));
         valid = authority.issue("*.example.org");
         expired = authority.issueFor(-91, -1, "*.example.org");
-    }
-
-    @AfterEach
-    void stop() {
-        engine.close();
     }
 
     private Optional<PresentedCertificateChain> handshake(Target target) {

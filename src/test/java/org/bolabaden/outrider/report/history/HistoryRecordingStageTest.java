@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Traffic;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,11 @@ class HistoryRecordingStageTest {
     private Traffic counted = Traffic.NONE;
     private int backends = 1;
     private int samples;
+
+    @AutoClose
     private final EventLog log = new EventLog(
             new EventJson("node1"), () -> now, new PrintStream(OutputStream.nullOutputStream()), Optional.empty());
+
     private HistoryRecordingStage history;
 
     @BeforeEach
@@ -57,11 +60,6 @@ class HistoryRecordingStageTest {
         history = new HistoryRecordingStage(
                 state, "node1", this::sample, () -> Map.of("www", counted), new DryRunObserver(), log, () -> now);
         history.takeSample();
-    }
-
-    @AfterEach
-    void closeTheLog() {
-        log.close();
     }
 
     private HistoryRecordingStage.Sample sample() {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,12 +16,8 @@ class FileChangeWaiterTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private final FileChangeWaiter events = FileChangeWaiter.open().orElseThrow();
-
-    @AfterEach
-    void close() {
-        events.close();
-    }
 
     @Test
     void aFileThatAppearsEndsTheWait() throws Exception {

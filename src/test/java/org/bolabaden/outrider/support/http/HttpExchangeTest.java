@@ -8,33 +8,28 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpExchangeTest {
-    private final List<AutoCloseable> open = new ArrayList<>();
+
+    @AutoClose
+    private final Opened open = new Opened();
 
     /** Returns an exchange whose server has sent this text, and no more. */
     private HttpExchange answering(String response) throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             HttpExchange exchange = new HttpExchange(new Socket(listener.getInetAddress(), listener.getLocalPort()));
             Socket server = listener.accept();
-            open.addAll(List.of(exchange, server));
+            open.add(exchange);
+            open.add(server);
             server.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
             server.shutdownOutput();
             return exchange;
-        }
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        for (AutoCloseable one : open) {
-            one.close();
         }
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,18 +18,16 @@ class RotatingEventLogFileTest {
     Path directory;
 
     private Path path;
+
+    @AutoClose
     private RotatingEventLogFile file;
+
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
 
     @BeforeEach
     void file() {
         path = directory.resolve("log/events.jsonl");
         file = new RotatingEventLogFile(path, 10, 2);
-    }
-
-    @AfterEach
-    void close() {
-        file.close();
     }
 
     private void logs() throws IOException {

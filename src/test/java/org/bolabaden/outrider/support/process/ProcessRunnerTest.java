@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.support.process.ProcessRunner.Result;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,12 +23,8 @@ class ProcessRunnerTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private final ProcessRunner runner = new ProcessRunner();
-
-    @AfterEach
-    void stop() {
-        runner.close();
-    }
 
     private CompletableFuture<Result> begin(String script) {
         return CompletableFuture.supplyAsync(() -> runner.run(List.of("sh", "-c", script), Map.of(), LIMIT));

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +33,9 @@ import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.process.FreePorts;
+import org.bolabaden.outrider.support.process.Opened;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +51,9 @@ class CertificateOrderingStageTest {
 
     private static Vertx vertx;
 
-    private final List<AutoCloseable> started = new ArrayList<>();
+    @AutoClose
+    private final Opened started = new Opened();
+
     private final int httpPort = FreePorts.next();
     private Path directory;
     private NamedServer named;
@@ -72,14 +74,8 @@ class CertificateOrderingStageTest {
         directory = temporary;
         named = new NamedServer(directory);
         pebble = new PebbleServer(directory, named.port(), httpPort);
-        started.addAll(List.of(named, pebble));
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : started.reversed()) {
-            one.close();
-        }
+        started.add(named);
+        started.add(pebble);
     }
 
     private OrderingNode node(String name, int listener, String host, String more) throws IOException {
@@ -402,8 +398,7 @@ class CertificateOrderingStageTest {
     @Test
     void anInnerViewThatHidesTheRecordDoesNotStopTheOrder() throws Exception {
         pebble.start();
-        NamedServer inner = new NamedServer(directory.resolve("inner"));
-        started.add(inner);
+        NamedServer inner = started.add(new NamedServer(directory.resolve("inner")));
         OrderingNode node = withDns("alder");
         node.dnsPort = inner.port();
 
@@ -415,8 +410,7 @@ class CertificateOrderingStageTest {
     @Test
     void aRightNameDoesNotWaitForAWildcardWhoseRecordNeverShows() throws Exception {
         pebble.start();
-        NamedServer inner = new NamedServer(directory.resolve("inner"));
-        started.add(inner);
+        NamedServer inner = started.add(new NamedServer(directory.resolve("inner")));
         OrderingNode node = withDns("alder", httpPort, "shop.example.org");
         node.dnsPort = inner.port();
         node.blind = Duration.ofHours(1);
@@ -448,7 +442,8 @@ class CertificateOrderingStageTest {
         Path far = Files.createDirectory(directory.resolve("far"));
         NamedServer lagging = new NamedServer(far);
         pebble = new PebbleServer(far, lagging.port(), httpPort);
-        started.addAll(List.of(lagging, pebble));
+        started.add(lagging);
+        started.add(pebble);
         pebble.start();
         OrderingNode node = withDns("alder");
         node.margins = List.of(Duration.ZERO, Duration.ofSeconds(10));

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,8 +113,7 @@ class ChallengeThroughTraefikTest {
                                 "http: {routers: {ready: {rule: 'Host(`ready.test`)', entryPoints: [web], service: noop@internal}}}")
                         .start()) {
             traefik.awaitRouter("ready");
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> !responses(traefik).getFirst().startsWith("404"));
+            await().until(() -> !responses(traefik).getFirst().startsWith("404"));
             List<String> before = responses(traefik);
             AcmeChallengeReachability path =
                     new AcmeChallengeReachability(NodeSettings.Traefik.DEFAULT, running(traefik), false);
@@ -126,9 +124,8 @@ class ChallengeThroughTraefikTest {
                     List.of(traefik.provided().resolve("outrider.yaml")),
                     new AcmeHttp01ChallengeRouters(path, List.of(HOST), at, false, List.of()));
 
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(curl(traefik, "GET", AcmeChallengeRelayRouters.PATH + TOKEN))
-                            .isEqualTo(TOKEN + ".account 200"));
+            await().untilAsserted(() -> assertThat(curl(traefik, "GET", AcmeChallengeRelayRouters.PATH + TOKEN))
+                    .isEqualTo(TOKEN + ".account 200"));
             assertThat(responses(traefik)).isEqualTo(before);
         } finally {
             vertx.close();
@@ -170,8 +167,7 @@ class ChallengeThroughTraefikTest {
             StartedFiles.WRITER.keep(
                     rendered, new AcmeHttp01ChallengeRouters(path, List.of(HOST), at, true, List.of(NODE)));
 
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> assertThat(from(CLIENT, traefik, challenge)).isEqualTo(TOKEN + ".account 200"));
             assertThat(from(CLIENT, traefik, "/cart?item=7", "-d", "count=2")).isEqualTo("307 /cart?item=7");
             assertThat(from(CLIENT, traefik, "//other.test/")).isEqualTo("307 /.//other.test/");

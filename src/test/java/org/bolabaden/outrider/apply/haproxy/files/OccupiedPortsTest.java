@@ -9,24 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.model.CheckModel;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
-import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
-import org.bolabaden.outrider.apply.render.model.PoolModel;
-import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
-import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
-import org.bolabaden.outrider.apply.render.model.RoutersModel;
-import org.bolabaden.outrider.apply.render.model.ServiceModel;
-import org.bolabaden.outrider.apply.render.model.SiteModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.model.TlsHostMatcherSyntax;
-import org.bolabaden.outrider.apply.render.model.TlsModel;
-import org.bolabaden.outrider.apply.render.model.TraefikModel;
+import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -104,86 +91,11 @@ class OccupiedPortsTest {
     }
 
     private static String rendered(OccupiedPorts ports, int taken, int free, String file) throws Exception {
-        HaproxyModel haproxy = new HaproxyModel(
-                false,
-                "",
-                "",
-                ":80",
-                ":443",
-                "",
-                List.of("127.0.0.1"),
-                List.of(),
-                List.of(),
-                "",
-                new Ipv6Model(false, Set.of()),
-                PreservedConfigModel.NOTHING,
-                List.of(),
-                false,
-                List.of(),
-                "",
-                "");
-        TemplateModel model = new TemplateModel(
-                "1",
-                "v",
-                "node1",
-                haproxy,
-                new TraefikModel(
-                        "",
-                        "",
-                        "",
-                        false,
-                        true,
-                        "",
-                        true,
-                        1,
-                        true,
-                        false,
-                        RouterCoexistenceRules.OFFERED_MIDDLEWARES,
-                        "",
-                        ""),
-                List.of(),
-                List.of(service("redis", taken), service("mail", free)),
-                List.of(),
-                HopModel.NONE,
-                MaintenancePagesModel.NONE);
+        HaproxyModel haproxy = TestModels.haproxy(false, "", "", ":80", "127.0.0.1");
+        TemplateModel model = TestModels.model(
+                haproxy, List.of(), List.of(TestModels.service("redis", taken), TestModels.service("mail", free)));
         PreviousOutput earlier =
                 new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
         return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));
-    }
-
-    private static ServiceModel service(String name, int port) {
-        return new ServiceModel(
-                name,
-                List.of(),
-                List.of(),
-                port,
-                "roundrobin",
-                null,
-                "",
-                false,
-                false,
-                false,
-                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
-                new TlsModel(""),
-                List.of(),
-                new PoolModel("peers", true, List.of()),
-                null,
-                "",
-                new RoutersModel(
-                        true,
-                        true,
-                        true,
-                        0,
-                        "",
-                        List.of(),
-                        List.of(),
-                        "",
-                        null,
-                        null,
-                        "",
-                        0,
-                        TlsHostMatcherSyntax.BY_NAME,
-                        TlsHostMatcherSyntax.BY_NAME),
-                SiteModel.PLAIN);
     }
 }

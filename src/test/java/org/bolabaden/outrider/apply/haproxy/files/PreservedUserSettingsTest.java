@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
-import org.bolabaden.outrider.apply.render.model.Ipv6Model;
 import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
+import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.junit.jupiter.api.Test;
 
 /** What of a user's haproxy.cfg lives on in the file that replaces it. */
@@ -36,42 +35,8 @@ class PreservedUserSettingsTest {
     private static final String HEADER =
             "# Rendered by Outrider from the tcp services\n\nglobal\n  hard-stop-after 30m\n";
 
-    private final HaproxyModel first = new HaproxyModel(
-            true,
-            "/run/haproxy/admin.sock",
-            "/run/m.sock",
-            ":80",
-            ":443",
-            "",
-            List.of(""),
-            List.of(),
-            List.of(),
-            "",
-            new Ipv6Model(false, Set.of()),
-            PreservedConfigModel.NOTHING,
-            List.of(),
-            false,
-            List.of(),
-            "",
-            "");
-    private final HaproxyModel second = new HaproxyModel(
-            false,
-            "/run/haproxy/admin.sock",
-            "",
-            ":80",
-            ":443",
-            "",
-            List.of(""),
-            List.of(),
-            List.of(),
-            "",
-            new Ipv6Model(false, Set.of()),
-            PreservedConfigModel.NOTHING,
-            List.of(),
-            false,
-            List.of(),
-            "",
-            "");
+    private final HaproxyModel first = TestModels.haproxy(true, "/run/haproxy/admin.sock", "/run/m.sock", ":80", "");
+    private final HaproxyModel second = TestModels.haproxy(false, "/run/haproxy/admin.sock", "", ":80", "");
 
     @Test
     void settingsOfAReplacedFileStandBeforeOursAndItsDefaultsBehind() {

@@ -10,16 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
-import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
-import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
-import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.model.TraefikModel;
+import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,48 +90,8 @@ class TemplateEnvironmentTest {
     }
 
     private static HaproxyModel completed(String input, String httpBind, String file, boolean force) {
-        HaproxyModel haproxy = new HaproxyModel(
-                false,
-                "",
-                "",
-                httpBind,
-                ":443",
-                "",
-                List.of("*"),
-                List.of(),
-                List.of(),
-                "",
-                new Ipv6Model(false, Set.of()),
-                PreservedConfigModel.NOTHING,
-                List.of(),
-                false,
-                List.of(),
-                "",
-                "");
-        TemplateModel model = new TemplateModel(
-                "1",
-                "v",
-                "node1",
-                haproxy,
-                new TraefikModel(
-                        "",
-                        "",
-                        "",
-                        false,
-                        true,
-                        "",
-                        true,
-                        1,
-                        true,
-                        false,
-                        RouterCoexistenceRules.OFFERED_MIDDLEWARES,
-                        "",
-                        ""),
-                List.of(),
-                List.of(),
-                List.of(),
-                HopModel.NONE,
-                MaintenancePagesModel.NONE);
+        HaproxyModel haproxy = TestModels.haproxy(false, "", "", httpBind, "*");
+        TemplateModel model = TestModels.model(haproxy, List.of(), List.of());
         return new TemplateEnvironment(OptionalLong::empty, event -> {})
                 .complete(
                         model, new PreviousOutput(input, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))

@@ -31,7 +31,8 @@ import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,9 @@ class CopiedChecksTest {
     @TempDir
     Path directory;
 
-    private final List<AutoCloseable> started = new ArrayList<>();
+    @AutoClose
+    private final Opened started = new Opened();
+
     private SSLContext tls;
     private ProbeEngine engine;
     private HaproxyProcess haproxy;
@@ -64,20 +67,8 @@ class CopiedChecksTest {
         started.add(engine::close);
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : started.reversed()) {
-            one.close();
-        }
-    }
-
-    private <T extends AutoCloseable> T stopLater(T one) {
-        started.add(one);
-        return one;
-    }
-
     private void start(HaproxyVersion version, String sections) {
-        haproxy = stopLater(HaproxyProcess.of(version)
+        haproxy = started.add(HaproxyProcess.of(version)
                 .section("frontend in", List.of("bind " + directory.resolve("in.sock")))
                 .section(sections.replace(';', '\n'), List.of())
                 .start());
@@ -110,7 +101,7 @@ class CopiedChecksTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(assertion);
+        await().untilAsserted(assertion);
     }
 
     @ParameterizedTest
@@ -147,7 +138,7 @@ class CopiedChecksTest {
         StringBuilder file = new StringBuilder();
         for (CheckForm form : CheckForm.all()) {
             if (form.since().compareTo(number) <= 0) {
-                Compared one = new Compared(form, "form" + all.size(), stopLater(new CheckedServer(tls)));
+                Compared one = new Compared(form, "form" + all.size(), started.add(new CheckedServer(tls)));
                 all.add(one);
                 file.append(form.sections(one.backend, one.server.port()));
             }
@@ -165,8 +156,7 @@ class CopiedChecksTest {
             all.forEach(one -> one.server.fromHaproxy.clear());
             eventually(() -> assertThat(all).noneMatch(one -> one.server.fromHaproxy.isEmpty()));
         }
-        ActualState judged = await().atMost(Duration.ofMinutes(1))
-                .until(
+        ActualState judged = await().until(
                         haproxy::read,
                         actual -> all.stream()
                                 .allMatch(one -> result(actual, one.backend).matches("L7(OK|STS|RSP)")));
@@ -189,9 +179,9 @@ class CopiedChecksTest {
         false | option tcp-check; tcp-check connect; tcp-check send "INFO replication\\r\\n"; tcp-check expect string role:master
         """)
     void aCopiedRedisCheckAgreesOnAPrimaryAndOnAReplica(boolean replicaPasses, String lines) throws Exception {
-        TestingRedis primary = stopLater(new TestingRedis(directory));
+        TestingRedis primary = started.add(new TestingRedis(directory));
         TestingRedis replica =
-                stopLater(new TestingRedis(directory, "--replicaof", "127.0.0.1", "" + FreePorts.next()));
+                started.add(new TestingRedis(directory, "--replicaof", "127.0.0.1", "" + FreePorts.next()));
         String backend = "backend %s; " + lines + "; server one 127.0.0.1:%d check inter 300ms;";
         start(
                 HaproxyVersion.V2_6,
@@ -208,7 +198,7 @@ class CopiedChecksTest {
     @ParameterizedTest
     @CsvSource({"mode http, ssl verify none", "mode tcp, check-ssl verify none", "option ssl-hello-chk, ''"})
     void aTlsPortWithoutACopiedCheckGetsAHandshakeAndOnlyInDoubt(String line, String options) throws Exception {
-        CheckedServer secure = stopLater(new CheckedServer(tls));
+        CheckedServer secure = started.add(new CheckedServer(tls));
         start(
                 HaproxyVersion.V2_6,
                 "backend app; %s; server one 127.0.0.1:%d %s; server two 127.0.0.2:%2$d"
@@ -222,7 +212,7 @@ class CopiedChecksTest {
 
     @Test
     void theCopyGoesWhereAnOperatorHasSentHaproxysCheck() throws Exception {
-        CheckedServer other = stopLater(new CheckedServer(tls));
+        CheckedServer other = started.add(new CheckedServer(tls));
         start(HaproxyVersion.V2_6, "backend app; option httpchk; server one 127.0.0.2:" + FreePorts.next() + " check");
 
         haproxy.byHand("set server app/one check-addr 127.0.0.1 port " + other.port());

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
@@ -63,8 +62,7 @@ class HaproxyServerReportFactoryTest {
     }
 
     private static ActualState when(HaproxyProcess haproxy, ServerRef ref, String status) {
-        return await().atMost(Duration.ofMinutes(1))
-                .until(
+        return await().until(
                         haproxy::read,
                         read -> read.serverStats().get(ref).checkStatus().equals(status)
                                 && !read.servers().get(ref).serving());

@@ -19,7 +19,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,21 +34,16 @@ class NonPrimarySessionCloserTest {
     private static final String REDIS = "redis-main";
     private static final String OTHER = "other";
 
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private SwitchedHaproxy switched;
+    @AutoClose
+    private final Opened open = new Opened();
 
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : open.reversed()) {
-            one.close();
-        }
-    }
+    private SwitchedHaproxy switched;
 
     @ParameterizedTest
     @EnumSource
     void establishedSessionsEndWithTheSwitchAndThoseOfOthersStay(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        TcpServer b = opened(TcpServer.echo());
+        TcpServer a = open.add(TcpServer.echo());
+        TcpServer b = open.add(TcpServer.echo());
         drive(start(version, a, b));
         switched.apply(offered("a", 1));
         List<TcpClient> clients = List.of(client("in"), client("in"), client("in"));
@@ -84,13 +80,13 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource(names = "V3_4", mode = EnumSource.Mode.EXCLUDE) // which refuses such a file
     void sessionsOfABackendThatHasAFrontendsNameAreFound(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        HaproxyProcess haproxy = opened(HaproxyProcess.of(version)
+        TcpServer a = open.add(TcpServer.echo());
+        HaproxyProcess haproxy = open.add(HaproxyProcess.of(version)
                 .asRendered()
                 .frontend(REDIS, REDIS)
                 .backend(REDIS, "server a:1 127.0.0.1:" + a.port())
                 .start());
-        TcpClient client = opened(new TcpClient(haproxy.port(REDIS)));
+        TcpClient client = open.add(new TcpClient(haproxy.port(REDIS)));
         assertThat(client.answered("before")).isTrue();
 
         CurrentWorkerSessions.Found found =
@@ -103,8 +99,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void sessionsInOldWorkersEndAndThoseOfOthersInThemStay(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        TcpServer b = opened(TcpServer.echo());
+        TcpServer a = open.add(TcpServer.echo());
+        TcpServer b = open.add(TcpServer.echo());
         drive(start(version, a, b));
         switched.apply(offered("a", 1));
         List<TcpClient> clients = new ArrayList<>();
@@ -133,8 +129,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void clientsThatHungUpOnAFrozenPrimaryDoNotHoldUpTheReport(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.frozen());
-        drive(start(version, a, opened(TcpServer.echo())));
+        TcpServer a = open.add(TcpServer.frozen());
+        drive(start(version, a, open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
         a.isHungUpOnBy(client("in"));
         switched.reload();
@@ -148,8 +144,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void manySessionsInAnOldWorkerAreCut(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        drive(start(version, a, opened(TcpServer.echo())));
+        TcpServer a = open.add(TcpServer.echo());
+        drive(start(version, a, open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
         List<TcpClient> clients = new ArrayList<>();
         for (int i = 0; i < 450; i++) {
@@ -171,8 +167,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void aSessionThatIsConnectingAtTheSwitchGetsNothingThrough(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.stuck());
-        TcpServer b = opened(TcpServer.echo());
+        TcpServer a = open.add(TcpServer.stuck());
+        TcpServer b = open.add(TcpServer.echo());
         drive(start(version, a, b));
         switched.apply(offered("a", 1));
         TcpClient waiting = client("in");
@@ -191,8 +187,8 @@ class NonPrimarySessionCloserTest {
     @EnumSource
     void aSessionThatIsConnectingInAnOldWorkerGetsNothingThroughWithAbortonclose(HaproxyVersion version)
             throws Exception {
-        TcpServer a = opened(TcpServer.stuck());
-        TcpServer b = opened(TcpServer.echo());
+        TcpServer a = open.add(TcpServer.stuck());
+        TcpServer b = open.add(TcpServer.echo());
         drive(start(version, a, b));
         switched.apply(offered("a", 1));
         TcpClient waiting = client("in");
@@ -214,7 +210,7 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void aSwitchWithNothingToCutIsToldTooAndThenNothingIsCutAgain(HaproxyVersion version) throws Exception {
-        drive(start(version, opened(TcpServer.echo()), opened(TcpServer.echo())));
+        drive(start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
         assertThat(switched.told).containsExactly();
 
@@ -236,10 +232,10 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void whatAReloadLeftBehindWhileNobodyLookedIsCut(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        HaproxyProcess haproxy = start(version, a, opened(TcpServer.echo()));
-        TcpClient old = opened(new TcpClient(haproxy.port("in")));
-        TcpClient other = opened(new TcpClient(haproxy.port("aside")));
+        TcpServer a = open.add(TcpServer.echo());
+        HaproxyProcess haproxy = start(version, a, open.add(TcpServer.echo()));
+        TcpClient old = open.add(new TcpClient(haproxy.port("in")));
+        TcpClient other = open.add(new TcpClient(haproxy.port("aside")));
         assertThat(old.answered("x")).isTrue();
         assertThat(other.answered("x")).isTrue();
         SwitchedHaproxy.reload(haproxy);
@@ -257,9 +253,9 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void aSessionThatACutHasMissedIsCutWhenItIsSeen(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        HaproxyProcess haproxy = start(version, a, opened(TcpServer.echo()));
-        TcpClient missed = opened(new TcpClient(haproxy.port("in")));
+        TcpServer a = open.add(TcpServer.echo());
+        HaproxyProcess haproxy = start(version, a, open.add(TcpServer.echo()));
+        TcpClient missed = open.add(new TcpClient(haproxy.port("in")));
         assertThat(missed.answered("x")).isTrue();
         haproxy.byHand("set server redis-main/b:2 state ready");
         haproxy.byHand("set server redis-main/a:1 state maint");
@@ -275,8 +271,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void aReloadInTheMomentOfTheSwitchLeavesNobodyBehind(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        drive(start(version, a, opened(TcpServer.echo())));
+        TcpServer a = open.add(TcpServer.echo());
+        drive(start(version, a, open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
         List<TcpClient> clients = new ArrayList<>();
         for (int trial = 0; trial < 3; trial++) {
@@ -302,7 +298,7 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void aServerThatIsOfferedAgainKeepsItsNewSessions(HaproxyVersion version) throws Exception {
-        drive(start(version, opened(TcpServer.echo()), opened(TcpServer.echo())));
+        drive(start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
         switched.apply(offered("b", 2));
         switched.apply(offered("a", 3));
@@ -318,7 +314,7 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void nobodyIsOfferedAndNobodyKeepsSessions(HaproxyVersion version) throws Exception {
-        drive(start(version, opened(TcpServer.echo()), opened(TcpServer.echo())));
+        drive(start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
         TcpClient client = client("in");
         assertThat(client.answered("x")).isTrue();
@@ -333,8 +329,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource(names = "V2_6")
     void thatOldWorkersCannotBeReachedIsSaidOnceAReloadHasLeftOne(HaproxyVersion version) throws Exception {
-        HaproxyProcess haproxy = start(version, opened(TcpServer.echo()), opened(TcpServer.echo()));
-        switched = opened(new SwitchedHaproxy(haproxy, false));
+        HaproxyProcess haproxy = start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo()));
+        switched = open.add(new SwitchedHaproxy(haproxy, false));
         switched.apply(offered("a", 1));
         assertThat(switched.names()).doesNotContain("old_workers_unreachable");
 
@@ -356,8 +352,8 @@ class NonPrimarySessionCloserTest {
     @ParameterizedTest
     @EnumSource
     void theReadyOneServesThoughItIsABackupAndItsCheckHasNotPassed(HaproxyVersion version) throws Exception {
-        TcpServer a = opened(TcpServer.echo());
-        TcpServer b = opened(TcpServer.echo());
+        TcpServer a = open.add(TcpServer.echo());
+        TcpServer b = open.add(TcpServer.echo());
         HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .asRendered()
                 .frontend("in", REDIS)
@@ -387,7 +383,7 @@ class NonPrimarySessionCloserTest {
     }
 
     private HaproxyProcess start(HaproxyVersion version, TcpServer a, TcpServer b) throws Exception {
-        TcpServer c = opened(TcpServer.echo());
+        TcpServer c = open.add(TcpServer.echo());
         return HaproxyProcess.of(version)
                 .asRendered()
                 .frontend("in", REDIS)
@@ -405,11 +401,11 @@ class NonPrimarySessionCloserTest {
     }
 
     private void drive(HaproxyProcess haproxy) throws Exception {
-        switched = opened(new SwitchedHaproxy(haproxy, true));
+        switched = open.add(new SwitchedHaproxy(haproxy, true));
     }
 
     private TcpClient client(String frontend) throws Exception {
-        return opened(new TcpClient(switched.haproxy.port(frontend)));
+        return open.add(new TcpClient(switched.haproxy.port(frontend)));
     }
 
     private void sessions(String server, long count) {
@@ -419,10 +415,5 @@ class NonPrimarySessionCloserTest {
                         .get(new ServerRef(REDIS, server))
                         .sessions())
                 .isEqualTo(count));
-    }
-
-    private <T extends AutoCloseable> T opened(T one) {
-        open.add(one);
-        return one;
     }
 }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,17 +57,16 @@ class OldWorkerSessionCloserTest {
             try (TcpClient client = new TcpClient(haproxy.port("in"))) {
                 assertThat(client.answered("x")).isTrue();
                 SwitchedHaproxy.reload(haproxy);
-                await().atMost(Duration.ofMinutes(1)).until(() -> answers(haproxy));
+                await().until(() -> answers(haproxy));
                 Files.delete(Path.of(haproxy.masterSocket()));
 
-                UnreachableOldWorkers fault = await().atMost(Duration.ofMinutes(1))
-                        .until(() -> cutAll(haproxy), Optional::isPresent)
+                UnreachableOldWorkers fault = await().until(() -> cutAll(haproxy), Optional::isPresent)
                         .orElseThrow();
 
                 assertThat(fault.pids().orElseThrow()).containsExactly(old);
                 assertThat(fault.obstacle()).contains(haproxy.masterSocket());
             }
-            await().atMost(Duration.ofMinutes(1)).until(() -> cutAll(haproxy).isEmpty());
+            await().until(() -> cutAll(haproxy).isEmpty());
             assertThat(events).map(Event::name).containsExactly("old_workers_unreachable", "old_workers_reachable");
         }
     }
@@ -83,13 +81,12 @@ class OldWorkerSessionCloserTest {
             assertThat(List.of(ofOurs, ofOther)).allMatch(client -> client.answered("x"));
             for (HaproxyProcess haproxy : List.of(ours, other)) {
                 SwitchedHaproxy.reload(haproxy);
-                await().atMost(Duration.ofMinutes(1)).until(() -> answers(haproxy));
+                await().until(() -> answers(haproxy));
             }
             Files.delete(Path.of(ours.masterSocket()));
             Files.createSymbolicLink(Path.of(ours.masterSocket()), Path.of(other.masterSocket()));
 
-            assertThat(await().atMost(Duration.ofMinutes(1))
-                            .until(() -> cutAll(ours), Optional::isPresent)
+            assertThat(await().until(() -> cutAll(ours), Optional::isPresent)
                             .orElseThrow()
                             .obstacle())
                     .contains("belongs to another HAProxy");

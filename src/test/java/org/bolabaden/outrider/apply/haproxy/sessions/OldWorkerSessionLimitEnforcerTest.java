@@ -15,7 +15,8 @@ import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.support.observe.Event;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,18 +30,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OldWorkerSessionLimitEnforcerTest {
     private static final String HOP = "outrider:hop:pool";
 
-    private final List<AutoCloseable> open = new ArrayList<>();
+    @AutoClose
+    private final Opened open = new Opened();
+
     private final List<Event> events = new ArrayList<>();
     private HaproxyProcess haproxy;
     private OldWorkerSessionLimitEnforcer sweep;
     private long now;
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : open.reversed()) {
-            one.close();
-        }
-    }
 
     @ParameterizedTest
     @EnumSource
@@ -92,14 +88,14 @@ class OldWorkerSessionLimitEnforcerTest {
     }
 
     private void start(HaproxyVersion version) throws Exception {
-        TcpServer server = opened(TcpServer.echo());
+        TcpServer server = open.add(TcpServer.echo());
         HaproxyProcess.Builder builder = HaproxyProcess.of(version).masterWorker();
         for (String name : List.of("kept", "removed", "out", "hop")) {
             String backend = name.equals("hop") ? HOP : name;
             builder.frontend("to-" + name, backend)
                     .backend(backend, "server " + name + ":1 127.0.0.1:" + server.port());
         }
-        haproxy = opened(builder.start());
+        haproxy = open.add(builder.start());
         sweep = new OldWorkerSessionLimitEnforcer(haproxy.runtime(), master(), events::add);
         sweep.sweepIfDue(now);
     }
@@ -122,13 +118,8 @@ class OldWorkerSessionLimitEnforcerTest {
     }
 
     private TcpClient client(String name) throws Exception {
-        TcpClient client = opened(new TcpClient(haproxy.port("to-" + name)));
+        TcpClient client = open.add(new TcpClient(haproxy.port("to-" + name)));
         assertThat(client.answered("first")).isTrue();
         return client;
-    }
-
-    private <T extends AutoCloseable> T opened(T one) {
-        open.add(one);
-        return one;
     }
 }

@@ -98,8 +98,7 @@ class StateTableReaderTest {
             WorkerInfo old = ActualState.read(socket).worker();
             haproxy.configure(HaproxyProcess.pools(10, 20) + "backend added\n server a 127.0.0.1:1\n");
             haproxy.reload();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> ProcessHandle.of(old.pid()).isEmpty());
+            await().until(() -> ProcessHandle.of(old.pid()).isEmpty());
 
             assertThat(socket.stateTables().rows(old, List.of("pool0", "pool19")))
                     .isEmpty();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.BackendAction;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +28,7 @@ class OperatorOverrulesTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private SteppedSync pool;
 
     private void start(String options, String... lines) throws IOException {
@@ -41,11 +42,6 @@ class OperatorOverrulesTest {
                 "server one 127.0.0.1:1 " + options,
                 "server two 127.0.0.1:2");
         pool.apply(healthy());
-    }
-
-    @AfterEach
-    void stop() {
-        pool.close();
     }
 
     private static Plans healthy() {

@@ -207,9 +207,7 @@ class OwnChangesHaproxyTest {
     void replicasThatPassHaproxysCheckStayOutUntilOutriderStops(String options) throws IOException {
         start(options);
         apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2).maint(HOST, 3));
-        await().atMost(Duration.ofMinutes(1))
-                .during(Duration.ofMillis(2_500))
-                .until(this::serving, List.of("one")::equals);
+        await().during(Duration.ofMillis(2_500)).until(this::serving, List.of("one")::equals);
 
         apply(pool().exclusive().maint(HOST, 1).ready(HOST, 2).maint(HOST, 3));
         assertThat(serving()).as("a failover waits for no check").contains("two");
@@ -231,9 +229,7 @@ class OwnChangesHaproxyTest {
 
         apply(pool().exclusive().ready(HOST, 1).maint(HOST, 2).maint(HOST, 3));
 
-        await().atMost(Duration.ofMinutes(1))
-                .during(Duration.ofMillis(2_500))
-                .until(this::serving, List.of("one")::equals);
+        await().during(Duration.ofMillis(2_500)).until(this::serving, List.of("one")::equals);
     }
 
     @Test
@@ -315,8 +311,7 @@ class OwnChangesHaproxyTest {
         try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), Ticker.SYSTEM)) {
             for (String name : List.of("one", "two", "one", "two")) {
                 List<RuntimeApiCommand> commands = List.of(new RuntimeApiCommand.HealthUp(new ServerRef(POOL, name)));
-                await().atMost(Duration.ofMinutes(1))
-                        .ignoreExceptions()
+                await().ignoreExceptions()
                         .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty());
             }
             assertThat(serving()).containsExactly("three");
@@ -346,8 +341,7 @@ class OwnChangesHaproxyTest {
         List<RuntimeApiCommand> commands = List.of(new RuntimeApiCommand.HealthUp(new ServerRef(POOL, "one")));
 
         try (UndoOnExitCommands atOurEnd = new UndoOnExitCommands(haproxy.runtime(), Ticker.SYSTEM)) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty() == left);
+            await().until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty() == left);
 
             assertThat(haproxy.byHand("show info")).contains("Pid");
         }

@@ -71,18 +71,14 @@ class ServersAtStartTest {
             assertThat(haproxy.server("db", "app").address().orElseThrow().isLoopbackAddress())
                     .isTrue();
 
-            await().atMost(Duration.ofMinutes(1))
-                    .pollInterval(Duration.ofMillis(500))
-                    .ignoreExceptions()
-                    .untilAsserted(() -> {
-                        // A master that is still starting ignores the signal.
-                        Optional<InetAddress> address =
-                                haproxy.server("db", "app").address();
-                        if (address.orElseThrow().isLoopbackAddress()) {
-                            haproxy.reload();
-                        }
-                        assertThat(address).hasValue(InetAddress.ofLiteral(EARLIER));
-                    });
+            await().pollInterval(Duration.ofMillis(500)).ignoreExceptions().untilAsserted(() -> {
+                // A master that is still starting ignores the signal.
+                Optional<InetAddress> address = haproxy.server("db", "app").address();
+                if (address.orElseThrow().isLoopbackAddress()) {
+                    haproxy.reload();
+                }
+                assertThat(address).hasValue(InetAddress.ofLiteral(EARLIER));
+            });
         }
     }
 
@@ -104,16 +100,13 @@ class ServersAtStartTest {
             await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
 
             long first = haproxy.read().worker().pid();
-            await().atMost(Duration.ofMinutes(1))
-                    .pollInterval(Duration.ofMillis(500))
-                    .ignoreExceptions()
-                    .until(() -> {
-                        boolean reloaded = haproxy.read().worker().pid() != first;
-                        if (!reloaded) {
-                            haproxy.reload();
-                        }
-                        return reloaded;
-                    });
+            await().pollInterval(Duration.ofMillis(500)).ignoreExceptions().until(() -> {
+                boolean reloaded = haproxy.read().worker().pid() != first;
+                if (!reloaded) {
+                    haproxy.reload();
+                }
+                return reloaded;
+            });
             await().atMost(Duration.ofSeconds(20)).until(() -> isServed(haproxy));
         }
     }

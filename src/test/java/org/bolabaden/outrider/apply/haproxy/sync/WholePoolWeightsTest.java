@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +36,7 @@ class WholePoolWeightsTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private SteppedSync pool;
 
     private void startWithASlowServer(HaproxyVersion version) throws IOException {
@@ -51,11 +52,6 @@ class WholePoolWeightsTest {
 
     private static Plans healthy() {
         return Plans.service("pool").ready(HOST, 1).ready(HOST, 2).ready(HOST, 3);
-    }
-
-    @AfterEach
-    void stop() {
-        pool.close();
     }
 
     @ParameterizedTest

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WrittenWeightsTest {
     private static final String HOST = "127.0.0.1";
 
+    @AutoClose
     private DrivenHaproxy driven;
+
     private long sequence;
 
     private void start(String balance, String third) {
@@ -34,11 +36,6 @@ class WrittenWeightsTest {
                 .ready(HOST, 2)
                 .ready(HOST, 3)
                 .plan(++sequence));
-    }
-
-    @AfterEach
-    void stop() {
-        driven.close();
     }
 
     private void lowerTheFirst(int percent) {

@@ -29,94 +29,33 @@ class PassiveCheckSignalTest {
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
-        assertThat(PassiveCheckSignal.between(
-                        BEFORE,
-                        new ServerCounters(
-                                2,
-                                11,
-                                1_100,
-                                5_500,
-                                4,
-                                4,
-                                1,
-                                HttpCounters.NONE,
-                                ResponseTimeMovingAverage.NONE,
-                                ServerErrorStats.NONE)))
+        assertThat(PassiveCheckSignal.between(BEFORE, counters(2, 11, 1_100, 5_500, 4, 4, 1)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
     @Test
     void risingResponseErrorsTriggerACheck() {
-        assertThat(PassiveCheckSignal.between(
-                        BEFORE,
-                        new ServerCounters(
-                                2,
-                                11,
-                                1_100,
-                                5_500,
-                                3,
-                                5,
-                                1,
-                                HttpCounters.NONE,
-                                ResponseTimeMovingAverage.NONE,
-                                ServerErrorStats.NONE)))
+        assertThat(PassiveCheckSignal.between(BEFORE, counters(2, 11, 1_100, 5_500, 3, 5, 1)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
     @Test
     void requestsWithoutAByteInReturnAreAStall() {
-        assertThat(PassiveCheckSignal.between(
-                        BEFORE,
-                        new ServerCounters(
-                                4,
-                                12,
-                                1_200,
-                                5_000,
-                                3,
-                                4,
-                                1,
-                                HttpCounters.NONE,
-                                ResponseTimeMovingAverage.NONE,
-                                ServerErrorStats.NONE)))
+        assertThat(PassiveCheckSignal.between(BEFORE, counters(4, 12, 1_200, 5_000, 3, 4, 1)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
     @Test
     void answeredTrafficTriggersNoCheck() {
-        assertThat(PassiveCheckSignal.between(
-                        BEFORE,
-                        new ServerCounters(
-                                4,
-                                12,
-                                1_200,
-                                5_001,
-                                3,
-                                4,
-                                1,
-                                HttpCounters.NONE,
-                                ResponseTimeMovingAverage.NONE,
-                                ServerErrorStats.NONE)))
+        assertThat(PassiveCheckSignal.between(BEFORE, counters(4, 12, 1_200, 5_001, 3, 4, 1)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeTriggersNoCheck() {
-        ServerCounters idle = new ServerCounters(
-                0, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
+        ServerCounters idle = counters(0, 10, 1_000, 5_000, 3, 4, 1);
 
-        assertThat(PassiveCheckSignal.between(
-                        idle,
-                        new ServerCounters(
-                                1,
-                                11,
-                                1_100,
-                                5_000,
-                                3,
-                                4,
-                                1,
-                                HttpCounters.NONE,
-                                ResponseTimeMovingAverage.NONE,
-                                ServerErrorStats.NONE)))
+        assertThat(PassiveCheckSignal.between(idle, counters(1, 11, 1_100, 5_000, 3, 4, 1)))
                 .isEmpty();
     }
 
@@ -127,19 +66,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void anotherWorkerBeginsAnew() {
-        assertThat(PassiveCheckSignal.between(
-                        BEFORE,
-                        new ServerCounters(
-                                1,
-                                1,
-                                10,
-                                0,
-                                9,
-                                9,
-                                1,
-                                HttpCounters.NONE,
-                                ResponseTimeMovingAverage.NONE,
-                                ServerErrorStats.NONE)))
+        assertThat(PassiveCheckSignal.between(BEFORE, counters(1, 1, 10, 0, 9, 9, 1)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -175,10 +102,8 @@ class PassiveCheckSignalTest {
     @Test
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
         TriggeredHealthCheckRateLimiter suspicions = new TriggeredHealthCheckRateLimiter();
-        ServerCounters failing = new ServerCounters(
-                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
-        ServerCounters out = new ServerCounters(
-                2, 11, 1_100, 5_500, 4, 4, 0, HttpCounters.NONE, ResponseTimeMovingAverage.NONE, ServerErrorStats.NONE);
+        ServerCounters failing = counters(2, 11, 1_100, 5_500, 4, 4, 1);
+        ServerCounters out = counters(2, 11, 1_100, 5_500, 4, 4, 0);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 
@@ -195,5 +120,20 @@ class PassiveCheckSignalTest {
         long later = Duration.ofSeconds(31).toNanos();
         suspicions.forget(later);
         assertThat(suspicions.admits(BACKEND, later)).isTrue();
+    }
+
+    private static ServerCounters counters(
+            long current, long total, long in, long out, long connectErrors, long responseErrors, int weight) {
+        return new ServerCounters(
+                current,
+                total,
+                in,
+                out,
+                connectErrors,
+                responseErrors,
+                weight,
+                HttpCounters.NONE,
+                ResponseTimeMovingAverage.NONE,
+                ServerErrorStats.NONE);
     }
 }

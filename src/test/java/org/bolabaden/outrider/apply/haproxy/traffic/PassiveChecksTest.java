@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +30,8 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,24 +41,20 @@ class PassiveChecksTest {
     private static final String WEB = "web";
 
     private final Map<BackendId, PassiveCheckSignal> suspected = new ConcurrentHashMap<>();
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private HaproxyProcess haproxy;
 
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : open.reversed()) {
-            one.close();
-        }
-    }
+    @AutoClose
+    private final Opened open = new Opened();
+
+    private HaproxyProcess haproxy;
 
     @ParameterizedTest
     @EnumSource
     void requestsThatHangAreNoticedBeforeAnyTimeout(HaproxyVersion version) throws IOException {
-        ServerSocket silent = opened(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+        ServerSocket silent = open.add(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         watch(version, silent.getLocalPort());
 
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
-            opened(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")))
+            open.add(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")))
                     .getOutputStream()
                     .write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
             return suspected.containsValue(PassiveCheckSignal.STALL);
@@ -73,7 +69,7 @@ class PassiveChecksTest {
         watch(version, gone.getLocalPort());
 
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
-            opened(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")));
+            open.add(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")));
             return suspected.containsValue(PassiveCheckSignal.CONNECT_ERRORS);
         });
     }
@@ -81,7 +77,7 @@ class PassiveChecksTest {
     @ParameterizedTest
     @EnumSource(names = "V2_6")
     void trafficThatIsAnsweredRaisesNoSuspicion(HaproxyVersion version) throws IOException {
-        EchoServer echo = opened(new EchoServer("echo"));
+        EchoServer echo = open.add(new EchoServer("echo"));
         watch(version, echo.port());
 
         for (int i = 0; i < 200; i++) {
@@ -101,7 +97,7 @@ class PassiveChecksTest {
         String hop = HopBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
         int owner = FreePorts.next();
         List<String> pool = List.of("mode http", "server owner 127.0.0.1:" + owner);
-        haproxy = opened(HaproxyProcess.of(version)
+        haproxy = open.add(HaproxyProcess.of(version)
                 .section(
                         "frontend owner",
                         List.of("mode http", "bind 127.0.0.1:" + owner, "http-request return status 502"))
@@ -128,11 +124,11 @@ class PassiveChecksTest {
     @ParameterizedTest
     @EnumSource
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
-        EchoServer echo = opened(new EchoServer("echo"));
+        EchoServer echo = open.add(new EchoServer("echo"));
         String[] quiet = IntStream.rangeClosed(0, CombinedPoll.FEW_SERVERS)
                 .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
                 .toArray(String[]::new);
-        haproxy = opened(HaproxyProcess.of(version)
+        haproxy = open.add(HaproxyProcess.of(version)
                 .frontend("in", WEB)
                 .backend("quiet", quiet)
                 .backend(WEB, "server echo 127.0.0.1:" + echo.port())
@@ -167,23 +163,19 @@ class PassiveChecksTest {
     }
 
     private void watch(HaproxyVersion version, int port) {
-        haproxy = opened(HaproxyProcess.of(version)
+        haproxy = open.add(HaproxyProcess.of(version)
                 .frontend("in", WEB)
                 .backend(WEB, "retries 0", "server 127.0.0.1:" + port + " 127.0.0.1:" + port)
                 .start());
-        HaproxyReconcileLoop reconcileLoop = opened(DrivenHaproxy.reconcileLoop(
+        HaproxyReconcileLoop reconcileLoop = open.add(DrivenHaproxy.reconcileLoop(
                 haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
-        PassiveChecks watch = opened(new PassiveChecks(haproxy.runtime(), reconcileLoop, suspected::put, event -> {}));
+        PassiveChecks watch =
+                open.add(new PassiveChecks(haproxy.runtime(), reconcileLoop, suspected::put, event -> {}));
         reconcileLoop.submit(Plans.service(WEB).ready("127.0.0.1", port).plan(1));
         reconcileLoop.start();
         watch.start();
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> !reconcileLoop.reading().bound().isEmpty());
-    }
-
-    private <T extends AutoCloseable> T opened(T one) {
-        open.add(one);
-        return one;
     }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,8 @@ import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.junit.jupiter.api.AfterEach;
+import org.bolabaden.outrider.support.process.Opened;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -50,28 +50,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TrafficMetricsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final List<AutoCloseable> open = new ArrayList<>();
+    @AutoClose
+    private final Opened open = new Opened();
+
     private final AtomicReference<Plan> plan = new AtomicReference<>(Plan.EMPTY);
     private HaproxyProcess haproxy;
     private HaproxyReconcileLoop reconcileLoop;
     private HaproxyRequestCounter requests;
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable one : open.reversed()) {
-            one.close();
-        }
-    }
-
-    private <T extends AutoCloseable> T opened(T one) {
-        open.add(one);
-        return one;
-    }
-
     private void drive(HaproxyProcess.Builder builder, Plan wanted) {
-        haproxy = opened(builder.start());
-        reconcileLoop = opened(DrivenHaproxy.reconcileLoop(
+        haproxy = open.add(builder.start());
+        reconcileLoop = open.add(DrivenHaproxy.reconcileLoop(
                 haproxy.runtime(), event -> {}, ReconcileMetricsListener.NONE, actual -> 0));
         requests = new HaproxyRequestCounter(haproxy.runtime(), reconcileLoop);
         want(wanted);
@@ -127,7 +117,7 @@ class TrafficMetricsTest {
     @ParameterizedTest
     @EnumSource
     void requestsErrorsAndTimesAreThoseOfHaproxy(HaproxyVersion version) throws IOException {
-        int echo = opened(new EchoServer("echo")).port();
+        int echo = open.add(new EchoServer("echo")).port();
         drive(
                 HaproxyProcess.of(version)
                         .httpFrontend("in", "web")
@@ -157,7 +147,7 @@ class TrafficMetricsTest {
 
     @Test
     void requestsCountFromTheFirstReadingHoweverLateTheyAreAskedFor() throws IOException {
-        int echo = opened(new EchoServer("echo")).port();
+        int echo = open.add(new EchoServer("echo")).port();
         drive(
                 HaproxyProcess.of(HaproxyVersion.V2_6).frontend("in", "db").backend("db", server(echo)),
                 Plans.service("db").ready("127.0.0.1", echo).plan());
@@ -171,7 +161,7 @@ class TrafficMetricsTest {
 
     @Test
     void aReloadLosesNoRequestAndInventsNone() throws IOException, InterruptedException {
-        int echo = opened(new EchoServer("echo")).port();
+        int echo = open.add(new EchoServer("echo")).port();
         drive(
                 HaproxyProcess.of(HaproxyVersion.V2_6)
                         .masterWorker()
@@ -219,7 +209,7 @@ class TrafficMetricsTest {
 
     @Test
     void aReadPoolHasSeriesOfItsOwnName() throws IOException {
-        int echo = opened(new EchoServer("echo")).port();
+        int echo = open.add(new EchoServer("echo")).port();
         drive(
                 HaproxyProcess.of(HaproxyVersion.V2_6)
                         .frontend("in", "redis-ro")
@@ -239,8 +229,8 @@ class TrafficMetricsTest {
 
     @Test
     void theSeriesOfARemovedBackendGoAtOnceAndAllGoWithHaproxy() throws IOException {
-        int one = opened(new EchoServer("one")).port();
-        int two = opened(new EchoServer("two")).port();
+        int one = open.add(new EchoServer("one")).port();
+        int two = open.add(new EchoServer("two")).port();
         drive(
                 HaproxyProcess.of(HaproxyVersion.V2_6).frontend("in", "db").backend("db", server(one), server(two)),
                 Plans.service("db")

@@ -8,17 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.render.model.HaproxyModel;
-import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.MaintenancePagesModel;
-import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
-import org.bolabaden.outrider.apply.render.model.RouterCoexistenceRules;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.apply.render.model.TraefikModel;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.RenderedFileHeader;
 import org.junit.jupiter.api.Test;
@@ -28,47 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RendererTest {
-    private static final TemplateModel MODEL = new TemplateModel(
-            "1.0",
-            "abc",
-            "node1",
-            new HaproxyModel(
-                    true,
-                    "/run/s",
-                    "",
-                    ":80",
-                    ":443",
-                    "",
-                    List.of("*"),
-                    List.of(),
-                    List.of(),
-                    "",
-                    new Ipv6Model(false, Set.of()),
-                    PreservedConfigModel.NOTHING,
-                    List.of(),
-                    false,
-                    List.of(),
-                    "",
-                    ""),
-            new TraefikModel(
-                    "",
-                    "",
-                    "",
-                    false,
-                    true,
-                    "",
-                    true,
-                    1,
-                    true,
-                    false,
-                    RouterCoexistenceRules.OFFERED_MIDDLEWARES,
-                    "",
-                    ""),
-            List.of(),
-            List.of(),
-            List.of(),
-            HopModel.NONE,
-            MaintenancePagesModel.NONE);
+    private static final TemplateModel MODEL = TestModels.model(100);
 
     @TempDir
     Path directory;

@@ -20,37 +20,48 @@ public final class TestModels {
     public static TemplateModel model(ServerModel server, String... services) {
         return model(
                 List.of(),
-                List.of(services).stream().map(name -> service(name, server)).toList());
+                List.of(services).stream()
+                        .map(name -> service(name, 6379, server))
+                        .toList());
     }
 
     /** A model of one http service with that server. */
     public static TemplateModel site(ServerModel server, String name) {
-        return model(List.of(service(name, server)), List.of());
+        return model(List.of(service(name, 6379, server)), List.of());
     }
 
     private static TemplateModel model(List<ServiceModel> http, List<ServiceModel> tcp) {
+        return model(haproxy(true, "/run/s", "", ":80", "*"), http, tcp);
+    }
+
+    public static HaproxyModel haproxy(
+            boolean global, String socket, String masterSocket, String httpBind, String tcpAddress) {
+        return new HaproxyModel(
+                global,
+                socket,
+                masterSocket,
+                httpBind,
+                ":443",
+                "",
+                List.of(tcpAddress),
+                List.of(),
+                List.of(),
+                "",
+                new Ipv6Model(false, Set.of()),
+                PreservedConfigModel.NOTHING,
+                List.of(),
+                false,
+                List.of(),
+                "",
+                "");
+    }
+
+    public static TemplateModel model(HaproxyModel haproxy, List<ServiceModel> http, List<ServiceModel> tcp) {
         return new TemplateModel(
                 "1.0",
                 "abc",
                 "node1",
-                new HaproxyModel(
-                        true,
-                        "/run/s",
-                        "",
-                        ":80",
-                        ":443",
-                        "",
-                        List.of("*"),
-                        List.of(),
-                        List.of(),
-                        "",
-                        new Ipv6Model(false, Set.of()),
-                        PreservedConfigModel.NOTHING,
-                        List.of(),
-                        false,
-                        List.of(),
-                        "",
-                        ""),
+                haproxy,
                 new TraefikModel(
                         "",
                         "",
@@ -72,12 +83,12 @@ public final class TestModels {
                 MaintenancePagesModel.NONE);
     }
 
-    private static ServiceModel service(String name, ServerModel server) {
+    public static ServiceModel service(String name, int port, ServerModel... servers) {
         return new ServiceModel(
                 name,
                 List.of(),
                 List.of(),
-                6379,
+                port,
                 "roundrobin",
                 null,
                 "",
@@ -86,8 +97,8 @@ public final class TestModels {
                 false,
                 new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
                 new TlsModel(""),
-                List.of(server),
-                new PoolModel("peers", true, List.of(server)),
+                List.of(servers),
+                new PoolModel("peers", true, List.of(servers)),
                 null,
                 "",
                 new RoutersModel(

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.Event;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +32,8 @@ class RegistryWatcherTest {
     private final AtomicInteger loads = new AtomicInteger();
     private Path configuration;
     private ConfigurationDirectory directory;
+
+    @AutoClose
     private RegistryWatcher watcher;
 
     @BeforeEach
@@ -44,11 +46,6 @@ class RegistryWatcherTest {
         load();
         watcher.start();
         await().until(() -> loads.get() == 2);
-    }
-
-    @AfterEach
-    void stop() {
-        watcher.close();
     }
 
     @Test

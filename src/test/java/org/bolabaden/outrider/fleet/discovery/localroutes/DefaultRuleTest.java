@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +39,7 @@ class DefaultRuleTest {
                     .entryPoint("web")
                     .settings(provider.formatted("unix://" + docker.socket()))
                     .start()) {
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> traefik.api("http/routers/books@docker").has("name"));
+                await().until(() -> traefik.api("http/routers/books@docker").has("name"));
                 DiscoveryRules rules = new DiscoveryRules(
                         List.of(),
                         List.of(),

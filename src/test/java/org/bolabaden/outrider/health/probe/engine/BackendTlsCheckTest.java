@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class BackendTlsCheckTest {
     private static TestingCertificates certificates;
+
+    @AutoClose
     private static EngineFixture engine;
 
     private Path cas;
@@ -39,11 +41,6 @@ class BackendTlsCheckTest {
     static void startTrustingTheSystem() throws Exception {
         certificates = new TestingCertificates();
         engine = EngineFixture.trusting(SSLContext.getDefault());
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     @BeforeEach

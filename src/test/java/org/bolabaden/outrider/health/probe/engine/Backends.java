@@ -63,11 +63,6 @@ final class Backends {
         return new Backends(host, port);
     }
 
-    Backends address(String value) {
-        address = value;
-        return this;
-    }
-
     Backends service(String value) {
         service = value;
         return this;
@@ -171,11 +166,6 @@ final class Backends {
 
     Backends timeout(Duration value) {
         timeout = value;
-        return this;
-    }
-
-    Backends status(String value) {
-        status = HttpStatusRanges.parse(value);
         return this;
     }
 

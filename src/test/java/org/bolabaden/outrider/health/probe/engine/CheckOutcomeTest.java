@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.TestingHttpServer.Script;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What a check says of a server that does this or that. */
@@ -25,12 +25,8 @@ class CheckOutcomeTest {
     private static final Duration SHORT = Duration.ofMillis(150);
     private static final Duration LONG = Duration.ofSeconds(20);
 
+    @AutoClose
     private final EngineFixture engine = EngineFixture.start();
-
-    @AfterEach
-    void stop() {
-        engine.close();
-    }
 
     @Test
     void aGoodAnswerPassesAndTellsItsTimings() throws Exception {

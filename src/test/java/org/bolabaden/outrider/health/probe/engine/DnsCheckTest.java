@@ -20,8 +20,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingBind;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,8 +34,10 @@ class DnsCheckTest {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static TestingBind bind;
 
+    @AutoClose
     private final EngineFixture engine = EngineFixture.start();
 
     /** What a server that does as it is told makes of a query. */
@@ -47,16 +48,6 @@ class DnsCheckTest {
     @BeforeAll
     static void start() throws IOException {
         bind = new TestingBind(directory);
-    }
-
-    @AfterAll
-    static void stop() {
-        bind.close();
-    }
-
-    @AfterEach
-    void close() {
-        engine.close();
     }
 
     private static Backends asking(int port, Transport transport, String query, RecordType record, String response) {

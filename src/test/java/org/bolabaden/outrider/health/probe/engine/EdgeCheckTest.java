@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,16 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The check of a service that labels gave to another node's Traefik. */
 class EdgeCheckTest {
+
+    @AutoClose
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() {
         engine = EngineFixture.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     private static String check(TestingHttpServer edge) throws Exception {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +32,8 @@ class ExecCheckTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     private final EngineFixture engine = EngineFixture.resolving(name -> List.of(InetAddress.getByName("127.0.0.9")));
-
-    @AfterEach
-    void stop() {
-        engine.close();
-    }
 
     private static Backends script(String text) {
         return Backends.at(5353).timeout(LONG).command("sh", "-c", text);

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.checks.HttpStatusRanges;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.protocols.BodyReader;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HttpExpectationTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
+    @AutoClose
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() {
         engine = EngineFixture.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     private static HealthCheckDefinition.Http.Expectation headers(String name, String written) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.protocols.RedisProber;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RedisCheckTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
+    @AutoClose
     private static EngineFixture engine;
 
     @TempDir
@@ -36,11 +37,6 @@ class RedisCheckTest {
     @BeforeAll
     static void start() throws Exception {
         engine = EngineFixture.trusting(SSLContext.getDefault());
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     private static Backends asking(

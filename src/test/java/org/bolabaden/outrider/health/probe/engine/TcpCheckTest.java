@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.protocols.TcpProber;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,16 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 class TcpCheckTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
+    @AutoClose
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() {
         engine = EngineFixture.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     /** Starts a server that greets each client with these words, and then closes or waits. */

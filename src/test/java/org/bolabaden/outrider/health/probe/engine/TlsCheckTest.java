@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,17 +25,14 @@ class TlsCheckTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     private static TestingCertificates certificates;
+
+    @AutoClose
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() throws Exception {
         certificates = new TestingCertificates();
         engine = EngineFixture.trusting(certificates.trust());
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     @ParameterizedTest

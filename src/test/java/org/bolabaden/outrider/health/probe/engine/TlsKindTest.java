@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,10 @@ class TlsKindTest {
     static Path directory;
 
     private static TestingCertificates certificates;
+
+    @AutoClose
     private static EngineFixture engine;
+
     private static Path cas;
 
     @BeforeAll
@@ -41,11 +44,6 @@ class TlsKindTest {
         certificates = new TestingCertificates();
         cas = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
         engine = EngineFixture.trusting(SSLContext.getDefault());
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     private static TestingHttpServer showing(String certificate) throws Exception {

@@ -2,7 +2,6 @@ package org.bolabaden.outrider.health.sentinel.decision;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,13 +81,6 @@ public final class SimulatedSentinels {
     /** Whether that one answers. */
     public boolean isUp(int redis) {
         return world.redis().get(redis).up();
-    }
-
-    /** What befalls it, for people. */
-    public List<String> faults() {
-        List<String> all = new ArrayList<>();
-        schedule.faults().forEach(fault -> all.add(fault.kind().name()));
-        return all;
     }
 
     /** Goes on until that millisecond; what breaks one of its invariants is returned. */

@@ -21,9 +21,8 @@ import org.bolabaden.outrider.report.notify.WebhookBody;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,27 +32,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NotificationSenderTest {
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
+
+    @AutoClose
     private static Vertx vertx;
 
     @TempDir
     Path directory;
 
+    @AutoClose
     private final ReceivingServer server = new ReceivingServer();
+
     private final NotificationSender sender = new NotificationSender(vertx);
 
     @BeforeAll
     static void start() {
         vertx = Vertx.vertx();
-    }
-
-    @AfterAll
-    static void stop() {
-        vertx.close();
-    }
-
-    @AfterEach
-    void close() {
-        server.close();
     }
 
     private static NotificationMessage oneDown() {
