@@ -48,7 +48,7 @@ class BesideFilesTest {
                 "--address=10.8.0.1",
                 "--set=DOCKER_ADDRESS=172.17.0.1");
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         TraefikConfigTree file = read(etc.resolve("beside/compose.yaml"));
         TraefikConfigTree bundle =
                 read(Path.of("helm-free-deploy/compose.yaml")).at("services");

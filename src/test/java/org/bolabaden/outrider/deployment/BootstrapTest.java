@@ -53,7 +53,7 @@ class BootstrapTest {
 
         Bootstrapped.Ended second = Bootstrapped.run(directory, Map.of());
 
-        assertThat(second.exit()).as(second.said()).isZero();
+        second.assertExit(0);
         assertThat(second.said())
                 .endsWith("bootstrap: all is as it should be: there is nothing to do\n")
                 .contains("node node1.example.org at 127.0.0.1");
@@ -188,7 +188,7 @@ class BootstrapTest {
     void aDryRunSaysWhatItWouldDoAndMakesNothing() throws IOException {
         Bootstrapped.Ended ended = Bootstrapped.run(directory, Bootstrapped.node(), "--dry-run");
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said()).contains("would do this, in this order", "files and directories");
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files).isEmpty();
@@ -254,7 +254,7 @@ class BootstrapTest {
                 List.of("helm-free-deploy/upgrade.sh", "--dry-run"),
                 Map.of("BOLABADEN_ETC", node.etc().toString()));
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said())
                 .containsSubsequence(
                         "docker compose pull",
@@ -277,7 +277,7 @@ class BootstrapTest {
                         node.etc().resolve("haproxy/conf.d").toString()),
                 Map.of());
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said()).doesNotContain("WARNING");
     }
 

@@ -42,7 +42,11 @@ public final class Bootstrapped {
     }
 
     /** How a script ended, and what it said on both outputs. */
-    public record Ended(int exit, String said) {}
+    public record Ended(int exit, String said) {
+        public void assertExit(int expected) {
+            assertThat(exit).as(said).isEqualTo(expected);
+        }
+    }
 
     /** Makes it. */
     public static Bootstrapped in(Path root) {
@@ -89,7 +93,7 @@ public final class Bootstrapped {
 
     private static void succeed(Path root, Map<String, String> environment, List<String> options) {
         Ended ended = run(root, environment, options.toArray(String[]::new));
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
     }
 
     /** The node that another script has made there. */

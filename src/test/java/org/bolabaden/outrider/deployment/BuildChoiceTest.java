@@ -81,7 +81,7 @@ class BuildChoiceTest {
     void aHostWith2GbTakesTheJvmBuildAndSaysWhy() {
         Ended ended = bootstrap(1_465, "");
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said())
                 .containsSubsequence(
                         JVM,
@@ -95,7 +95,7 @@ class BuildChoiceTest {
     void aBuildThatWasAskedForAndDoesNotFitIsRefusedAtOnce() {
         Ended ended = bootstrap(3_400, "--build native");
 
-        assertThat(ended.exit()).as(ended.said()).isOne();
+        ended.assertExit(1);
         assertThat(ended.said())
                 .containsSubsequence(
                         "3400 MB are available", "--build auto", "--executable FILE", "nothing was changed");
@@ -195,7 +195,7 @@ class BuildChoiceTest {
     void anExecutableFromElsewhereIsNotCompiled() {
         Ended ended = bootstrap(300, "--executable /bin/true");
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said())
                 .contains(NATIVE, "nothing is compiled")
                 .containsPattern("build Outrider's image from .*/true");
@@ -215,7 +215,7 @@ class BuildChoiceTest {
                         "/bin/true --image outrider-edge:1", "does not go with the image")
                 .forEach((words, fault) -> {
                     Ended ended = bootstrap(7_000, "--executable " + words);
-                    assertThat(ended.exit()).as(ended.said()).isEqualTo(2);
+                    ended.assertExit(2);
                     assertThat(ended.said()).contains(fault);
                 });
     }

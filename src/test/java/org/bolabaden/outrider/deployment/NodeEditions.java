@@ -1,7 +1,5 @@
 package org.bolabaden.outrider.deployment;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +33,7 @@ record NodeEditions(Path root) {
         Bootstrapped.Ended ended = Bootstrapped.script(
                 List.of("bash", "-euo", "pipefail", "-c", PRELUDE + script),
                 Map.of("NODE_ROOT", root.toString(), "OUTRIDER", InProcessOutrider.PATH));
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         return ended.said().strip();
     }
 }

@@ -81,7 +81,7 @@ class OtherHostsTest {
                 test ! -L /usr/bin/outrider
                 """.formatted(INSTALL));
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said())
                 .containsSubsequence(
                         "taking the native build",
@@ -98,7 +98,7 @@ class OtherHostsTest {
     void whicheverStepOfTheNativeBuildFailsTheJvmBuildIsTaken(String step) {
         Ended ended = on(step + ") exit 1 ;;", BUILD);
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(calls()).contains("sources=jvm-");
     }
 
@@ -112,7 +112,7 @@ class OtherHostsTest {
     void aNativeBuildThatWasAskedForIsNotReplaced() {
         Ended ended = on(OLD_PROCESSOR, "OUTRIDER_BUILD=native\n" + BUILD);
 
-        assertThat(ended.exit()).as(ended.said()).isOne();
+        ended.assertExit(1);
         assertThat(ended.said()).contains("--build jvm");
         assertThat(calls()).doesNotContain("temurin");
     }
@@ -122,7 +122,7 @@ class OtherHostsTest {
     void anImageThatCannotBePulledIsNamedBeforeAnythingIsCompiled(String image) {
         Ended ended = on("pull*/" + image + ":*) exit 1 ;;", BUILD);
 
-        assertThat(ended.exit()).as(ended.said()).isOne();
+        ended.assertExit(1);
         assertThat(ended.said())
                 .containsPattern(image + ":\\S+ cannot be pulled")
                 .contains("docker login");
@@ -136,7 +136,7 @@ class OtherHostsTest {
         Ended ended =
                 on("pull*:*.*.*) echo \"" + error + "\" >&2; exit 1 ;;", INSTALL + " --profiles 'edge observability'");
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said())
                 .containsPattern("does not have \\S+haproxy:3.2.\\d+, so this node uses \\S+haproxy:3.2 ");
         assertThat(List.of("haproxy:3.2", "traefik:v3.7", "prometheus:v3", "alloy:latest", "builder-image:jdk-25"))
@@ -161,7 +161,7 @@ class OtherHostsTest {
                 pull*) %s; exit ;;
                 """.formatted(online), INSTALL + " --no-start --profiles 'edge logs'; helm-free-deploy/upgrade.sh");
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said().contains("cannot be pulled again")).isNotEqualTo(online);
         assertThat(calls().lines().takeWhile(call -> !call.startsWith("build ")))
                 .filteredOn(call -> call.startsWith("pull docker.io/"))
@@ -178,7 +178,7 @@ class OtherHostsTest {
     void aDockerThatCannotRunANodeIsRefusedAtOnce(String info, String fault) {
         Ended ended = on("info*Security*) echo '" + info + "'; exit ;;", INSTALL);
 
-        assertThat(ended.exit()).as(ended.said()).isOne();
+        ended.assertExit(1);
         assertThat(ended.said()).containsSubsequence("FAILED: Docker " + fault, "to fix it", "nothing was changed");
     }
 }

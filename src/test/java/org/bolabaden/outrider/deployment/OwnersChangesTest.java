@@ -35,7 +35,7 @@ class OwnersChangesTest {
 
     private Bootstrapped.Ended again(String... options) {
         Bootstrapped.Ended ended = Bootstrapped.run(directory, Map.of(), options);
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         return ended;
     }
 
@@ -92,7 +92,7 @@ class OwnersChangesTest {
                         "DOMAIN", "example.org",
                         "ACME_EMAIL", "admin@example.org",
                         "CF_DNS_API_TOKEN", "secret"));
-        assertThat(made.exit()).as(made.said()).isZero();
+        made.assertExit(0);
         return Bootstrapped.at(directory);
     }
 
@@ -198,7 +198,7 @@ class OwnersChangesTest {
 
         Bootstrapped.Ended ended = Bootstrapped.run(directory, Map.of(), "--set", "REGISTRY=peers");
 
-        assertThat(ended.exit()).as(ended.said()).isEqualTo(2);
+        ended.assertExit(2);
         assertThat(ended.said()).contains("services.yaml includes sites/*.yaml");
         assertThat(node.etc().resolve("registry/services.yaml")).doesNotExist();
     }

@@ -40,7 +40,7 @@ class SystemdUnitTest {
         Bootstrapped.Ended ended =
                 Bootstrapped.script(List.of("systemd-analyze", "verify", unit().toString()), Map.of());
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         assertThat(ended.said()).doesNotContain("outrider.service:");
     }
 
@@ -55,6 +55,6 @@ class SystemdUnitTest {
                         unit().toString()),
                 Map.of());
 
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
     }
 }

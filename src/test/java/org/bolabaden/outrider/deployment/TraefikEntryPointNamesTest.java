@@ -85,7 +85,7 @@ class TraefikEntryPointNamesTest {
         Bootstrapped.Ended dry = Bootstrapped.run(root, without, "--dry-run");
         Bootstrapped.Ended real = Bootstrapped.run(root, without);
 
-        assertThat(dry.exit()).as(dry.said()).isZero();
+        dry.assertExit(0);
         assertThat(dry.said()).contains("no Outrider can read", "only the real run can merge and check your edits");
         assertThat(real.exit()).isEqualTo(2);
         assertThat(real.said()).contains("nothing was changed", "--executable");

@@ -61,7 +61,7 @@ class UpgradedSettingsTest {
     /** Runs the step of upgrade.sh that writes the files. {@code NodesComeAndGoIT} runs all of that script. */
     private JsonNode upgraded(String... options) {
         Bootstrapped.Ended ended = Bootstrapped.run(root, Map.of(), options);
-        assertThat(ended.exit()).as(ended.said()).isZero();
+        ended.assertExit(0);
         // This reader refuses a key that stands twice.
         Deployment.yaml(file);
         return FileConfigParser.yaml(Deployment.text(file)).node();

@@ -72,20 +72,11 @@ class HealthEventReporterTest {
     }
 
     private static Service dependent(Service plain) {
-        return new Service(
-                plain.name(),
-                plain.section(),
-                plain.aliases(),
-                plain.port(),
-                plain.balance(),
-                plain.cache(),
-                plain.primary(),
-                List.of(DATABASE.id().service()),
-                List.of(),
+        return TestBackends.service(
                 plain.backends(),
-                Optional.empty(),
                 List.of(),
                 Optional.empty(),
+                List.of(DATABASE.id().service()),
                 Optional.empty());
     }
 

@@ -2,6 +2,9 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -274,6 +277,14 @@ public final class HaproxyProcess implements AutoCloseable {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Sends a request to a frontend, and returns all that comes back. */
+    public String send(String frontend, String request) throws IOException {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port(frontend))) {
+            client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.Assumptions;
 
@@ -43,9 +44,7 @@ public enum HaproxyVersion {
         if (property != null) {
             return Path.of(property);
         }
-        String cache = System.getenv("OUTRIDER_CACHE");
-        Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
-        return root.resolve("haproxy");
+        return Debian.cache().resolve("haproxy");
     }
 
     @Override

@@ -4,26 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanInput;
-import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,19 +50,7 @@ class CatchAllShadowingExplainerTest {
         ConfigurationDirectory configDirectory = new ConfigurationDirectory(directory, Map.of());
         NodeSettings node = configDirectory.settings();
         Registry registry = configDirectory.registry(node);
-        Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
-                .collect(Collectors.toMap(
-                        Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
-        Plan plan = Planner.plan(
-                        1,
-                        PlanInput.judged(
-                                registry,
-                                LoadBalancingSettings.DEFAULT,
-                                verdicts,
-                                Map.of(),
-                                Drains.NONE,
-                                Instant.EPOCH))
-                .plan();
+        Plan plan = Plans.allUp(registry);
         LiveRouterPlanner routerPlanner = LiveRouterPlanner.readOnce(node, registry);
         Template only = node.templates().getFirst();
         rendered = new Renderer()

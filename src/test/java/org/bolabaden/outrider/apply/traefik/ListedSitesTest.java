@@ -12,30 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.warnings.SafeDefaults;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.PeerReportsFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.peers.ProtectedSites;
 import org.bolabaden.outrider.fleet.traefik.model.FileConfigParser;
-import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanInput;
-import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.support.cause.ClosedByDefault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,19 +71,7 @@ class ListedSitesTest {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
         Registry registry = files.registry(settings);
-        Map<BackendId, BackendVerdict> verdicts = registry.backends().stream()
-                .collect(Collectors.toMap(
-                        Backend::id, _ -> new BackendVerdict(Status.UP, Instant.EPOCH, "test", Optional.empty())));
-        Plan plan = Planner.plan(
-                        1,
-                        PlanInput.judged(
-                                registry,
-                                LoadBalancingSettings.DEFAULT,
-                                verdicts,
-                                Map.of(),
-                                Drains.NONE,
-                                Instant.EPOCH))
-                .plan();
+        Plan plan = Plans.allUp(registry);
         planner = LiveRouterPlanner.readOnce(settings, registry);
         Template only = settings.templates().getFirst();
         TemplateModel model =

@@ -3,29 +3,22 @@ package org.bolabaden.outrider.cli.importing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
-import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.HostPathRoute;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistrySection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.endtoend.rig.ClientRequest;
-import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanInput;
-import org.bolabaden.outrider.plan.Planner;
 
 /** What {@code outrider import} printed, loaded and rendered in the test's own process with all backends up. */
 final class ImportedRegistry {
@@ -67,18 +60,7 @@ final class ImportedRegistry {
 
     /** The files of the templates in watcher.yaml, in their order. */
     List<String> rendered() throws Exception {
-        BackendVerdict up = new BackendVerdict(BackendVerdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
-        var verdicts = registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
-        Plan plan = Planner.plan(
-                        1,
-                        PlanInput.judged(
-                                registry,
-                                LoadBalancingSettings.DEFAULT,
-                                verdicts,
-                                Map.of(),
-                                Drains.NONE,
-                                Instant.EPOCH))
-                .plan();
+        Plan plan = Plans.allUp(registry);
         var models = TemplateModelBuilder.of(settings, "v", plan, LiveRouterPlanner.readOnce(settings, registry));
         List<String> files = new ArrayList<>();
         for (var template : settings.templates()) {

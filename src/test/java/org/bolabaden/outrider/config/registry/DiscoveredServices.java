@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.config.registry;
 
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +25,6 @@ public final class DiscoveredServices {
     private final String host;
     private TraefikEntryPointNames entryPoints = TraefikEntryPointNames.UNKNOWN;
     private final List<Node> nodes = new ArrayList<>();
-    private Optional<Path> ca = Optional.empty();
     private String rule;
     private String path = "/";
     private int priority;
@@ -39,7 +37,6 @@ public final class DiscoveredServices {
     private List<String> allowed = List.of();
     private CopyPolicy copyPolicy = CopyPolicy.UNSAID;
     private AuthMiddlewarePresence auth = AuthMiddlewarePresence.NONE;
-    private BalanceAlgorithm balance = BalanceAlgorithm.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
 
@@ -171,7 +168,7 @@ public final class DiscoveredServices {
                         new NodeName(node.name()),
                         node.local(),
                         URI.create(node.edge()),
-                        ca,
+                        Optional.empty(),
                         TestBackends.SCHEDULE))
                 .toList();
         List<HopRouterSettings> variants = Stream.of(EntryPointScheme.values())
@@ -198,7 +195,7 @@ public final class DiscoveredServices {
                 RegistrySection.HTTP,
                 List.of(),
                 OptionalInt.empty(),
-                balance,
+                BalanceAlgorithm.ROUNDROBIN,
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),

@@ -49,26 +49,35 @@ public final class TestBackends {
     }
 
     public static Service service(List<Backend> backends) {
-        return new Service(
-                backends.getFirst().id().service(),
-                RegistrySection.TCP,
-                List.of(),
-                OptionalInt.of(6379),
-                BalanceAlgorithm.ROUNDROBIN,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                backends,
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        return service(backends, List.of(), Optional.empty(), List.of(), Optional.empty());
     }
 
     public static Registry registry(Service... services) {
         Map<ServiceName, Service> byName = new java.util.LinkedHashMap<>();
         Stream.of(services).forEach(service -> byName.put(service.name(), service));
         return new Registry("test", Map.of(), byName, false);
+    }
+
+    public static Service service(
+            List<Backend> backends,
+            List<String> aliases,
+            Optional<PrimaryDetectionMethod> primary,
+            List<ServiceName> dependsOn,
+            Optional<ServiceName> readsOf) {
+        return new Service(
+                backends.getFirst().id().service(),
+                RegistrySection.TCP,
+                aliases,
+                OptionalInt.of(6379),
+                BalanceAlgorithm.ROUNDROBIN,
+                Optional.empty(),
+                primary,
+                dependsOn,
+                List.of(),
+                backends,
+                readsOf,
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

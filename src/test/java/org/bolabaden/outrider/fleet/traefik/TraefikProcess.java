@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Assumptions;
@@ -79,11 +80,9 @@ public final class TraefikProcess implements AutoCloseable {
 
     /** Returns Traefik's executable. If it is missing, the test is skipped, or fails with CI=true. */
     public static Path program() {
-        String cache = System.getenv("OUTRIDER_CACHE");
-        Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
         Path program = Optional.ofNullable(System.getProperty("outrider.traefik"))
                 .map(Path::of)
-                .orElse(root.resolve("traefik").resolve(VERSION).resolve("traefik"));
+                .orElse(Debian.cache().resolve("traefik").resolve(VERSION).resolve("traefik"));
         boolean there = Files.isExecutable(program);
         if (!there && "true".equals(System.getenv("CI"))) {
             throw new IllegalStateException("Traefik " + VERSION + " is absent: run .ci/traefik");

@@ -46,41 +46,21 @@ class DrainImpactTest {
     }
 
     private static Service redis() {
-        Service plain = TestBackends.service(PRIMARY, REPLICA);
-        return new Service(
-                plain.name(),
-                plain.section(),
-                plain.aliases(),
-                plain.port(),
-                plain.balance(),
-                plain.cache(),
-                Optional.of(new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
-                plain.dependsOn(),
-                plain.maintenance(),
-                plain.backends(),
-                Optional.empty(),
+        return TestBackends.service(
+                List.of(PRIMARY, REPLICA),
                 List.of(),
-                Optional.empty(),
+                Optional.of(new PrimaryDetectionMethod.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
+                List.of(),
                 Optional.empty());
     }
 
     private static Service reads() {
-        Service plain = TestBackends.service(READS);
-        return new Service(
-                plain.name(),
-                plain.section(),
-                plain.aliases(),
-                plain.port(),
-                plain.balance(),
-                plain.cache(),
-                plain.primary(),
-                plain.dependsOn(),
-                plain.maintenance(),
-                plain.backends(),
-                Optional.of(PRIMARY.id().service()),
+        return TestBackends.service(
+                List.of(READS),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                List.of(),
+                Optional.of(PRIMARY.id().service()));
     }
 
     @Test

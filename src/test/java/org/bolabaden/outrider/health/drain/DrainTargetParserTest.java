@@ -78,25 +78,11 @@ class DrainTargetParserTest {
 
     @Test
     void anAliasStandsForItsService() {
-        Service plain = TestBackends.service(ONE);
-        Service aliased = new Service(
-                plain.name(),
-                plain.section(),
-                List.of("www.site"),
-                plain.port(),
-                plain.balance(),
-                plain.cache(),
-                plain.primary(),
-                plain.dependsOn(),
-                plain.maintenance(),
-                plain.backends(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        Service aliased =
+                TestBackends.service(List.of(ONE), List.of("www.site"), Optional.empty(), List.of(), Optional.empty());
         DrainTargetParser parser = new DrainTargetParser(TestBackends.registry(aliased), Optional.empty());
 
-        assertThat(parser.find("WWW.site")).isEqualTo(found(new DrainTarget.OfService(plain.name())));
+        assertThat(parser.find("WWW.site")).isEqualTo(found(new DrainTarget.OfService(aliased.name())));
         assertThat(parser.find("www.site/node1.bolabaden.org:80"))
                 .isEqualTo(found(new DrainTarget.OfBackend(ONE.id())));
         assertThat(parser.find("ww.site")).isInstanceOf(DrainTargetParser.Unknown.class);

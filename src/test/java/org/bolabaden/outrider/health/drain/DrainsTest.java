@@ -49,22 +49,8 @@ class DrainsTest {
     @Test
     void aReplicaIsDrainedFromReadsWithItsService() {
         Backend reads = TestBackends.peer("site-ro", "node1", 80);
-        Service plain = TestBackends.service(reads);
-        Service pool = new Service(
-                plain.name(),
-                plain.section(),
-                plain.aliases(),
-                plain.port(),
-                plain.balance(),
-                plain.cache(),
-                plain.primary(),
-                plain.dependsOn(),
-                plain.maintenance(),
-                plain.backends(),
-                Optional.of(SITE.name()),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+        Service pool =
+                TestBackends.service(List.of(reads), List.of(), Optional.empty(), List.of(), Optional.of(SITE.name()));
 
         assertThat(new DrainTarget.OfService(SITE.name()).covers(pool, reads)).isTrue();
         assertThat(new DrainTarget.OfBackend(ONE.id()).covers(pool, reads)).isTrue();

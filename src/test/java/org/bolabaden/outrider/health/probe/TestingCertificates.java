@@ -114,4 +114,9 @@ public final class TestingCertificates {
         all.addAll(options);
         Keytool.makeKeys(file, PASSWORD, alias, all.toArray(String[]::new));
     }
+
+    /** Starts a server that shows this certificate, and answers 200. */
+    public TestingHttpServer showing(String certificate) throws Exception {
+        return TestingHttpServer.overTls(server(certificate), TestingHttpServer.status(200, "ok"));
+    }
 }

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.report.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.report.notify.SharedPhone.deadTraefik;
+import static org.bolabaden.outrider.report.notify.SharedPhone.ofCedar;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,26 +29,8 @@ class OneIncidentTest {
                 CauseKind.GONE, site, site + " is down", "exited", "Start it.", Heard.START, List.of(site));
     }
 
-    private static Cause ofCedar(CauseKind kind, String title, String... sites) {
-        return new Cause(
-                kind,
-                "cedar",
-                Condition.DOWN,
-                title,
-                "",
-                "",
-                "",
-                Heard.START,
-                Cause.About.ofNode("cedar"),
-                List.of(sites));
-    }
-
     private static Cause deadCedar(String... sites) {
         return ofCedar(CauseKind.NODE, "cedar does not answer", sites);
-    }
-
-    private static Cause deadTraefik(String... sites) {
-        return ofCedar(CauseKind.PROXY, "Traefik on cedar is down", sites);
     }
 
     @Test

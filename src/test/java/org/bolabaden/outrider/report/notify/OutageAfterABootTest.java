@@ -1,13 +1,14 @@
 package org.bolabaden.outrider.report.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.report.notify.SharedPhone.deadTraefik;
+import static org.bolabaden.outrider.report.notify.SharedPhone.ofCedar;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.Condition;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,24 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Something fails soon after a boot without a drain. The host cedar runs wiki. */
 class OutageAfterABootTest {
     private final SharedPhone fleet = new SharedPhone(NotificationReceiver.Pace.DEFAULT);
-
-    private static Cause ofCedar(CauseKind kind, String title, String... sites) {
-        return new Cause(
-                kind,
-                "cedar",
-                Condition.DOWN,
-                title,
-                "",
-                "",
-                "",
-                Heard.START,
-                Cause.About.ofNode("cedar"),
-                List.of(sites));
-    }
-
-    private static Cause deadTraefik(String... sites) {
-        return ofCedar(CauseKind.PROXY, "Traefik on cedar is down", sites);
-    }
 
     private static Cause outage(CauseKind kind, String subject, String... sites) {
         return Cause.ofOutage(kind, subject, subject + " is down", "why", "next", Heard.START, List.of(sites));

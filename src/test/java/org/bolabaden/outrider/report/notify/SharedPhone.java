@@ -10,6 +10,7 @@ import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.AlertDeliveryReport;
 import org.bolabaden.outrider.report.overview.Overview;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -123,5 +124,23 @@ final class SharedPhone {
         return messages.stream()
                 .map(message -> NotificationTextFormatter.title(message).replaceAll(", after [0-9.]+ \\w+", ""))
                 .toList();
+    }
+
+    static Cause ofCedar(CauseKind kind, String title, String... sites) {
+        return new Cause(
+                kind,
+                "cedar",
+                Condition.DOWN,
+                title,
+                "",
+                "",
+                "",
+                Heard.START,
+                Cause.About.ofNode("cedar"),
+                List.of(sites));
+    }
+
+    static Cause deadTraefik(String... sites) {
+        return ofCedar(CauseKind.PROXY, "Traefik on cedar is down", sites);
     }
 }

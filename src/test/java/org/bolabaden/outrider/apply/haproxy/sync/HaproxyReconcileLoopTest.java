@@ -46,15 +46,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void serversTakeTheStateAndWeightOfThePlan(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(
-                        REDIS,
-                        "server a:1 127.0.0.1:1 weight 50",
-                        "server b:2 127.0.0.1:2",
-                        "server c:3 127.0.0.1:3 disabled")
-                .start();
-        start();
+        start(version, "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2", "server c:3 127.0.0.1:3 disabled");
 
         apply(Plans.service(REDIS).maint("a", 1).drain("b", 2).ready("c", 3, 7).plan(1));
 
@@ -82,15 +74,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void aFallbackWaitsAsBackupOrWithoutWeight(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(
-                        REDIS,
-                        "server a:1 127.0.0.1:1",
-                        "server b:2 127.0.0.1:2 weight 100 backup",
-                        "server c:3 127.0.0.1:3")
-                .start();
-        start();
+        start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2 weight 100 backup", "server c:3 127.0.0.1:3");
 
         apply(Plans.service(REDIS)
                 .ready("a", 1)
@@ -107,11 +91,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void aMissingServerIsAddedAndOneThatTheRegistryDroppedIsDeleted(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(REDIS, "default-server check", "server a:1 127.0.0.1:1", "server by-hand 127.0.0.1:99")
-                .start();
-        start();
+        start(version, "default-server check", "server a:1 127.0.0.1:1", "server by-hand 127.0.0.1:99");
 
         apply(Plans.service(REDIS)
                 .ready("a", 1)
@@ -158,11 +138,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void whatIsChangedByHandIsPutRightAndCounted(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(REDIS, "server a:1 127.0.0.1:1 weight 100", "server b:2 127.0.0.1:2 weight 100")
-                .start();
-        start();
+        start(version, "server a:1 127.0.0.1:1 weight 100", "server b:2 127.0.0.1:2 weight 100");
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
 
         // Again until it is seen: what differs within the first moments with a worker is replayed, not counted.
@@ -186,11 +162,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void aRestartedProxyIsBroughtBackToThePlan(HaproxyVersion version) throws Exception {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(REDIS, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2")
-                .start();
-        start();
+        start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
 
         haproxy.kill();
@@ -239,12 +211,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void aStaticAlgorithmTakesTheWholeWeightOrNone(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(
-                        REDIS, "balance source", "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50")
-                .start();
-        start();
+        start(version, "balance source", "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50");
 
         apply(Plans.service(REDIS)
                 .ready("a", 1, 100)
@@ -272,8 +239,7 @@ class HaproxyReconcileLoopTest {
                     Role.ACTIVE,
                     Optional.empty());
         }
-        haproxy = HaproxyProcess.of(version).asRendered().backend(REDIS, lines).start();
-        start();
+        start(version, lines);
 
         apply(plans.plan());
 
@@ -323,15 +289,11 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource
     void aStaticAlgorithmGivesTheWholeWeightToAServerThatStartsSlowly(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(
-                        REDIS,
-                        "balance source",
-                        "server a:1 127.0.0.1:1 weight 100 disabled",
-                        "server b:2 127.0.0.1:2 weight 100")
-                .start();
-        start();
+        start(
+                version,
+                "balance source",
+                "server a:1 127.0.0.1:1 weight 100 disabled",
+                "server b:2 127.0.0.1:2 weight 100");
 
         apply(Plans.service(REDIS).ready("a", 1, 10).ready("b", 2, 100).plan(1));
         apply(Plans.service(REDIS).ready("a", 1, 19).ready("b", 2, 100).plan(2));
@@ -420,11 +382,7 @@ class HaproxyReconcileLoopTest {
     @ParameterizedTest
     @EnumSource(names = "V2_6")
     void whatCannotBeDrivenIsSaidOnce(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(REDIS, "server a:1 127.0.0.1:1")
-                .start();
-        start();
+        start(version, "server a:1 127.0.0.1:1");
 
         apply(Plans.service(REDIS)
                 .ready("a", 1)
@@ -479,11 +437,7 @@ class HaproxyReconcileLoopTest {
 
     @Test
     void thatHaproxyIsDownIsSaidWithTheSocket() {
-        haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
-                .asRendered()
-                .backend(REDIS, "server a:1 127.0.0.1:1")
-                .start();
-        start();
+        start(HaproxyVersion.V2_6, "server a:1 127.0.0.1:1");
         eventually(() -> assertThat(names()).contains("haproxy_up"));
 
         haproxy.kill();
@@ -521,6 +475,11 @@ class HaproxyReconcileLoopTest {
         assertThat(met).containsExactly("READY 50");
         assertThat(driven.applied).containsExactly(3L);
         assertThat(haproxy.server(REDIS, "b:2").admin()).isEqualTo(Admin.MAINT);
+    }
+
+    private void start(HaproxyVersion version, String... lines) {
+        haproxy = HaproxyProcess.of(version).asRendered().backend(REDIS, lines).start();
+        start();
     }
 
     private void start() {

@@ -31,11 +31,7 @@ class WrittenRiseTest {
             throws Exception {
         TcpServer first = TcpServer.echo();
         int port = first.port();
-        try (SteppedSync pool = new SteppedSync(
-                directory,
-                HaproxyVersion.V3_2,
-                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
-                "server two 127.0.0.1:2")) {
+        try (SteppedSync pool = checking(port, "")) {
             awaitResult(pool, "L4OK");
             Plans out = Plans.service("pool").maint(HOST, port).ready(HOST, 2);
             pool.apply(out);
@@ -47,7 +43,7 @@ class WrittenRiseTest {
             Plans back = Plans.service("pool").ready(HOST, port);
             pool.apply(otherServes ? back.ready(HOST, 2) : back.maint(HOST, 2));
 
-            assertThat(pool.haproxy.server("pool", "one").serving()).isEqualTo(returns);
+            assertThat(serves(pool)).isEqualTo(returns);
         }
     }
 
@@ -57,11 +53,7 @@ class WrittenRiseTest {
             throws Exception {
         TcpServer first = TcpServer.echo();
         int port = first.port();
-        try (SteppedSync pool = new SteppedSync(
-                directory,
-                HaproxyVersion.V3_2,
-                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
-                "server two 127.0.0.1:2")) {
+        try (SteppedSync pool = checking(port, "")) {
             awaitResult(pool, "L4OK");
             pool.apply(Plans.service("pool").maint(HOST, port).ready(HOST, 2));
             first.close();
@@ -71,7 +63,7 @@ class WrittenRiseTest {
             Plans back = Plans.service("pool").downByHaproxy(HOST, port);
             pool.apply(otherServes ? back.ready(HOST, 2) : back.maint(HOST, 2));
 
-            assertThat(pool.haproxy.server("pool", "one").serving()).isEqualTo(returns);
+            assertThat(serves(pool)).isEqualTo(returns);
         }
     }
 
@@ -79,11 +71,7 @@ class WrittenRiseTest {
     void theOnlyActiveServerWaitsForItsRiseWhileABackupServes() throws Exception {
         TcpServer first = TcpServer.echo();
         int port = first.port();
-        try (SteppedSync pool = new SteppedSync(
-                directory,
-                HaproxyVersion.V3_2,
-                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
-                "server two 127.0.0.1:2 backup")) {
+        try (SteppedSync pool = checking(port, "backup")) {
             awaitResult(pool, "L4OK");
             pool.apply(Plans.service("pool")
                     .optIn(BackendAction.MARK_DOWN)
@@ -95,7 +83,7 @@ class WrittenRiseTest {
 
             pool.apply(Plans.service("pool").ready(HOST, port).ready(HOST, 2));
 
-            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+            assertThat(serves(pool)).isFalse();
         }
     }
 
@@ -115,11 +103,11 @@ class WrittenRiseTest {
 
             pool.haproxy.byHand("set server pool/one state ready");
             pool.apply(out);
-            assertThat(pool.haproxy.server("pool", "one").serving()).isTrue();
+            assertThat(serves(pool)).isTrue();
 
             pool.skip(Duration.ofSeconds(4));
             pool.apply(out);
-            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+            assertThat(serves(pool)).isFalse();
         }
     }
 
@@ -141,7 +129,7 @@ class WrittenRiseTest {
 
             pool.apply(Plans.service("pool").ready(HOST, 1).maint(HOST, first.port()));
 
-            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+            assertThat(serves(pool)).isFalse();
         }
     }
 
@@ -149,11 +137,7 @@ class WrittenRiseTest {
     void theFailuresThatHaproxyCountedBeforeOutriderNoticedBelongToTheOutage() throws Exception {
         TcpServer first = TcpServer.echo();
         int port = first.port();
-        try (SteppedSync pool = new SteppedSync(
-                directory,
-                HaproxyVersion.V3_2,
-                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
-                "server two 127.0.0.1:2")) {
+        try (SteppedSync pool = checking(port, "")) {
             awaitResult(pool, "L4OK");
             first.close();
             DrivenHaproxy.eventually(
@@ -163,7 +147,7 @@ class WrittenRiseTest {
             pool.skip(Duration.ofSeconds(9));
             pool.apply(Plans.service("pool").ready(HOST, port).ready(HOST, 2));
 
-            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+            assertThat(serves(pool)).isFalse();
         }
     }
 
@@ -190,5 +174,17 @@ class WrittenRiseTest {
     private static void awaitResult(SteppedSync pool, String result) {
         DrivenHaproxy.eventually(
                 () -> assertThat(pool.haproxy.byHand("show stat pool 4 -1")).contains(result));
+    }
+
+    private SteppedSync checking(int port, String optionOfTheOther) throws Exception {
+        return new SteppedSync(
+                directory,
+                HaproxyVersion.V3_2,
+                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
+                "server two 127.0.0.1:2 " + optionOfTheOther);
+    }
+
+    private static boolean serves(SteppedSync pool) {
+        return pool.haproxy.server("pool", "one").serving();
     }
 }

@@ -81,11 +81,7 @@ class PassiveChecksTest {
         watch(version, echo.port());
 
         for (int i = 0; i < 200; i++) {
-            try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
-                client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
-                assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
-                        .contains("200");
-            }
+            assertThat(haproxy.send("in", "GET / HTTP/1.0\r\n\r\n")).contains("200");
         }
 
         assertThat(suspected).isEmpty();
@@ -108,11 +104,8 @@ class PassiveChecksTest {
                 .start());
 
         for (String frontend : List.of("hop", "plain")) {
-            try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port(frontend))) {
-                client.getOutputStream().write("POST / HTTP/1.0\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
-                assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
-                        .contains("502");
-            }
+            assertThat(haproxy.send(frontend, "POST / HTTP/1.0\r\nContent-Length: 0\r\n\r\n"))
+                    .contains("502");
         }
 
         Awaitility.await()
@@ -138,11 +131,7 @@ class PassiveChecksTest {
         Set<String> servers = counters().keySet();
         ServerCounters first = reader.read(servers).get("quiet/s0");
 
-        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
-            client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
-            assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII))
-                    .contains("200");
-        }
+        assertThat(haproxy.send("in", "GET / HTTP/1.0\r\n\r\n")).contains("200");
 
         Awaitility.await().untilAsserted(() -> assertThat(reader.read(servers)).isEqualTo(counters()));
         assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();

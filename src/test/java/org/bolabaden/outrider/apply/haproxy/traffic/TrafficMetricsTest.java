@@ -1,13 +1,10 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -101,13 +98,8 @@ class TrafficMetricsTest {
                 .untilAsserted(() -> assertThat(scraped().lines()).contains(lines));
     }
 
-    private String get() {
-        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in"))) {
-            client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
-            return new String(client.getInputStream().readAllBytes(), US_ASCII);
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        }
+    private String get() throws IOException {
+        return haproxy.send("in", "GET / HTTP/1.0\r\n\r\n");
     }
 
     private static String server(int port) {

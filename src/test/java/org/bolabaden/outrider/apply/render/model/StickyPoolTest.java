@@ -4,20 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.settings.LoadBalancingSettings;
-import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.PlanInput;
-import org.bolabaden.outrider.plan.Planner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,11 +21,7 @@ class StickyPoolTest {
                 "version: 1\nhttp: {shop.example.org: {sticky: true, backends: ['node1:80', 'node2:80']}}");
         ConfigurationDirectory directory = new ConfigurationDirectory(home, Map.of());
         Registry registry = directory.registry(directory.settings());
-        BackendVerdict up = new BackendVerdict(Status.UP, Instant.EPOCH, "up", Optional.empty());
-        Map<BackendId, BackendVerdict> verdicts =
-                registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
-        Plan plan = Planner.plan(1, PlanInput.judged(registry, LoadBalancingSettings.DEFAULT, verdicts, Instant.EPOCH))
-                .plan();
+        Plan plan = Plans.allUp(registry);
 
         PoolModel pool = TemplateModelBuilder.of("1", "1", directory.settings(), plan, true)
                 .http()

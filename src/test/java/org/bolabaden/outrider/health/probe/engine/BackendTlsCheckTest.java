@@ -48,17 +48,13 @@ class BackendTlsCheckTest {
         cas = Files.writeString(own.resolve("ca.pem"), certificates.pem("ca"));
     }
 
-    private static TestingHttpServer showing(String certificate) throws Exception {
-        return TestingHttpServer.overTls(certificates.server(certificate), TestingHttpServer.status(200, "ok"));
-    }
-
     private static Backends https(TestingHttpServer server) {
         return Backends.at(server.port()).timeout(Duration.ofSeconds(20)).url("https://localhost:" + server.port());
     }
 
     @Test
     void theServicesAuthoritiesCountInsteadOfTheSystems() throws Exception {
-        try (TestingHttpServer server = showing("good")) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             assertThat(engine.outcome(https(server))).isEqualTo("tls:untrusted");
             assertThat(engine.outcome(https(server).authorities(cas))).isEqualTo("passed");
         }
@@ -68,7 +64,7 @@ class BackendTlsCheckTest {
     void noOthersAreTrustedBesides() throws Exception {
         // The engine's own trust would accept the certificate.
         try (EngineFixture trusting = EngineFixture.trusting(certificates.trust());
-                TestingHttpServer server = showing("good")) {
+                TestingHttpServer server = certificates.showing("good")) {
             Files.writeString(cas, certificates.pem("stranger"));
             assertThat(trusting.outcome(https(server))).isEqualTo("passed");
             assertThat(trusting.outcome(https(server).authorities(cas))).isEqualTo("tls:untrusted");
@@ -78,8 +74,8 @@ class BackendTlsCheckTest {
     @Test
     void aFileMayHoldSeveral() throws Exception {
         Files.writeString(cas, certificates.pem("stranger", "ca"));
-        try (TestingHttpServer one = showing("good");
-                TestingHttpServer other = showing("stranger")) {
+        try (TestingHttpServer one = certificates.showing("good");
+                TestingHttpServer other = certificates.showing("stranger")) {
             assertThat(engine.outcome(https(one).authorities(cas))).isEqualTo("passed");
             assertThat(engine.outcome(https(other).authorities(cas))).isEqualTo("passed");
         }
@@ -110,7 +106,7 @@ class BackendTlsCheckTest {
     void aFileWithoutACertificateFailsTheCheck(String content) throws Exception {
         Files.writeString(cas, content);
         try (EngineFixture trusting = EngineFixture.trusting(certificates.trust());
-                TestingHttpServer server = showing("good")) {
+                TestingHttpServer server = certificates.showing("good")) {
             assertThat(trusting.outcome(https(server).authorities(cas))).isEqualTo("tls:ca_unreadable");
             assertThat(server.requests()).isEmpty();
         }
@@ -119,7 +115,7 @@ class BackendTlsCheckTest {
     @Test
     void aMissingFileOrADirectoryFailsTheCheck() throws Exception {
         try (EngineFixture trusting = EngineFixture.trusting(certificates.trust());
-                TestingHttpServer server = showing("good")) {
+                TestingHttpServer server = certificates.showing("good")) {
             assertThat(trusting.outcome(https(server).authorities(cas.resolveSibling("none.pem"))))
                     .isEqualTo("tls:ca_unreadable");
             assertThat(trusting.outcome(https(server).authorities(cas.getParent())))
@@ -129,7 +125,7 @@ class BackendTlsCheckTest {
 
     @Test
     void aChangedFileCountsAtTheNextCheck() throws Exception {
-        try (TestingHttpServer server = showing("good")) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             Files.writeString(cas, certificates.pem("stranger"));
             assertThat(engine.outcome(https(server).authorities(cas))).isEqualTo("tls:untrusted");
 
@@ -144,7 +140,7 @@ class BackendTlsCheckTest {
     @Test
     void otherAuthoritiesMakeItAnotherCheck() throws Exception {
         try (EngineFixture scheduled = EngineFixture.trusting(SSLContext.getDefault());
-                TestingHttpServer server = showing("good")) {
+                TestingHttpServer server = certificates.showing("good")) {
             Backends often = https(server).every(Duration.ofMillis(100));
             Backend before = often.build();
             scheduled.replace(before);

@@ -25,7 +25,6 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 final class Backends {
     private final String host;
     private final int port;
-    private String address;
     private String service = "app";
     private String method = "GET";
     private String path = "/";
@@ -45,13 +44,11 @@ final class Backends {
     private Optional<URI> url = Optional.empty();
     private Duration interval = Duration.ofSeconds(2);
     private Duration timeout = Duration.ofMillis(500);
-    private HttpStatusRanges status = HttpStatusRanges.DEFAULT;
     private Weight weight = Weight.DEFAULT;
     private BackendTls tls = BackendTls.DEFAULT;
 
     private Backends(String host, int port) {
         this.host = host;
-        this.address = host;
         this.port = port;
     }
 
@@ -193,10 +190,11 @@ final class Backends {
                         : new HealthCheckDefinition.Http(
                                 common,
                                 new HealthCheckDefinition.Http.Request(method, path, hostHeader, headers, follow),
-                                expectation.orElseGet(() -> HealthCheckDefinition.Http.Expectation.of(status, body)),
+                                expectation.orElseGet(() ->
+                                        HealthCheckDefinition.Http.Expectation.of(HttpStatusRanges.DEFAULT, body)),
                                 checkTls,
                                 version));
         BackendId id = new BackendId(new ServiceName(service), new Endpoint(host, port));
-        return new Backend(id, new NodeName(host), new Endpoint(address, port), false, weight, url, tls, check);
+        return new Backend(id, new NodeName(host), new Endpoint(host, port), false, weight, url, tls, check);
     }
 }

@@ -44,8 +44,7 @@ class TlsCheckTest {
         "stranger, tls:untrusted"
     })
     void theCertificateDecides(String certificate, String outcome) throws Exception {
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server(certificate), TestingHttpServer.status(200, "ok"))) {
+        try (TestingHttpServer server = certificates.showing(certificate)) {
             assertThat(engine.outcome(https(server, "localhost"))).isEqualTo(outcome);
         }
     }
@@ -63,12 +62,10 @@ class TlsCheckTest {
 
     @Test
     void anAddressIsVerifiedAsAnAddress() throws Exception {
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server("good"), TestingHttpServer.status(200, ""))) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             assertThat(engine.outcome(https(server, "127.0.0.1"))).isEqualTo("passed");
         }
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server("elsewhere"), TestingHttpServer.status(200, ""))) {
+        try (TestingHttpServer server = certificates.showing("elsewhere")) {
             assertThat(engine.outcome(https(server, "127.0.0.1"))).isEqualTo("tls:name_mismatch");
         }
     }
@@ -89,8 +86,7 @@ class TlsCheckTest {
 
     @Test
     void manyChecksAtOnceAllPass() throws Exception {
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server("good"), TestingHttpServer.status(200, "ok"))) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             Backend[] backends = new Backend[20];
             for (int i = 0; i < backends.length; i++) {
                 backends[i] = https(server, "localhost")

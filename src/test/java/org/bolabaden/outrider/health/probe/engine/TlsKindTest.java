@@ -46,10 +46,6 @@ class TlsKindTest {
         engine = EngineFixture.trusting(SSLContext.getDefault());
     }
 
-    private static TestingHttpServer showing(String certificate) throws Exception {
-        return TestingHttpServer.overTls(certificates.server(certificate), TestingHttpServer.status(200, "ok"));
-    }
-
     private static HealthCheckTlsSettings trusting(Path file) {
         return new HealthCheckTlsSettings(true, Optional.of(file), Optional.empty(), Optional.empty());
     }
@@ -62,7 +58,7 @@ class TlsKindTest {
 
     @Test
     void aValidCertificatePassesAndItsExpiryIsKnown() throws Exception {
-        try (TestingHttpServer server = showing("good")) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             ProbeResult result = engine.check(handshake(server, Duration.ZERO));
             assertThat(result.failure()).isEmpty();
             assertThat(result.details().certificateExpiry().orElseThrow())
@@ -75,7 +71,7 @@ class TlsKindTest {
 
     @Test
     void aCertificateThatEndsTooSoonFails() throws Exception {
-        try (TestingHttpServer server = showing("good")) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             assertThat(engine.outcome(handshake(server, Duration.ofDays(3)))).isEqualTo("passed");
             assertThat(engine.outcome(handshake(server, Duration.ofDays(14)))).isEqualTo("tls:expires_soon");
         }
@@ -83,14 +79,14 @@ class TlsKindTest {
 
     @Test
     void aBadCertificateFailsAsItDoesOverHttp() throws Exception {
-        try (TestingHttpServer server = showing("expired")) {
+        try (TestingHttpServer server = certificates.showing("expired")) {
             assertThat(engine.outcome(handshake(server, Duration.ZERO))).isEqualTo("tls:expired");
         }
     }
 
     @Test
     void aPlainBackendIsCheckedOverTlsIfTheCheckSaysSo() throws Exception {
-        try (TestingHttpServer server = showing("good")) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             Backends plain = Backends.at(server.port()).timeout(LONG).checkTls(trusting(cas));
             assertThat(engine.outcome(plain)).isEqualTo("passed");
             assertThat(engine.outcome(plain.checkTls(HealthCheckTlsSettings.ON)))
@@ -111,7 +107,7 @@ class TlsKindTest {
 
     @Test
     void aConnectionOverTlsIsOnlyThereAfterTheHandshake() throws Exception {
-        try (TestingHttpServer server = showing("stranger")) {
+        try (TestingHttpServer server = certificates.showing("stranger")) {
             Backends tcp = Backends.at(server.port()).timeout(LONG).tcp();
             assertThat(engine.outcome(tcp)).isEqualTo("passed");
             assertThat(engine.outcome(tcp.checkTls(trusting(cas)))).isEqualTo("tls:untrusted");
@@ -141,7 +137,7 @@ class TlsKindTest {
     @Test
     void aClientCertificateThatCannotBeReadFailsTheCheck(@TempDir Path own) throws Exception {
         Path certificate = Files.writeString(own.resolve("cert.pem"), certificates.pem("elsewhere"));
-        try (TestingHttpServer server = showing("good")) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             Backends plain = Backends.at(server.port()).timeout(LONG).url("https://localhost:" + server.port());
             assertThat(engine.outcome(plain.checkTls(showing(certificate, certificate))))
                     .isEqualTo("tls:certificate_unreadable");

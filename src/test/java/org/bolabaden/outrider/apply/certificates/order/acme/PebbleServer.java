@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import org.bolabaden.outrider.acceptance.PebbleCa;
+import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -51,9 +52,7 @@ public final class PebbleServer implements AutoCloseable {
     }
 
     private static String program() {
-        String cache = System.getenv("OUTRIDER_CACHE");
-        Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
-        Path program = root.resolve("pebble/pebble");
+        Path program = Debian.cache().resolve("pebble/pebble");
         Assumptions.assumeTrue(
                 Files.isExecutable(program) || "true".equals(System.getenv("CI")), "Pebble is absent: run .ci/pebble");
         return program.toString();
