@@ -74,7 +74,10 @@ record UnlabelledCopies(NodeBeforeUpgrade node, FleetRouteClaims claims, List<Ro
                     || own.requester().name().endsWith(BY_DOCKER);
         }
         return own.copyPolicy() != CopyPolicy.SINGLE
-                && node.saved().labels().containsKey(own.host().text())
+                && node.saved()
+                        .labels()
+                        .getOrDefault(own.host().text(), CopyPolicy.UNSAID)
+                        .isSaid()
                 && behind.stream()
                         .anyMatch(container -> !OutriderLabels.copies(container).isSaid());
     }

@@ -96,7 +96,7 @@ class DockerContainerWatcherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pool, 3", "pool, ''", "one-at-a-time, 15", "single, 15", "own-data, 15"})
+    @CsvSource({"pool, 3", "pool, ''", "one-at-a-time, 15", "single, 15"})
     void aSignalThatTheProgramMaySurviveTakesNoClientsAway(String copies, String signal) throws IOException {
         await().until(() -> stage.seen().isPresent());
         docker.runs(REDIS.replace("pool", copies)).tell("{\"Action\": \"start\"}");

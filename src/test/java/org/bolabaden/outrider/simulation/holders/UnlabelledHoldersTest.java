@@ -245,14 +245,6 @@ class UnlabelledHoldersTest {
     }
 
     @Test
-    void theWordOfEarlierReleasesCountsAsNoLabel() {
-        up(1, "shop").copies = "own-data";
-        up(2, "shop");
-
-        assertThat(writes()).containsOnly("shop@node1");
-    }
-
-    @Test
     void afterAPowerCutTwoOfThreeNodesServeWithoutWaiting() {
         Database shop = up(1, "shop");
         fleet.hosts.forEach(DatabaseHost::powerOff);

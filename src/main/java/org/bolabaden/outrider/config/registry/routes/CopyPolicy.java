@@ -86,13 +86,18 @@ public enum CopyPolicy {
         if (word.isEmpty()) {
             return UNSAID;
         }
-        return of(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
+        return stored(word).filter(known -> !known.staysAtHome()).orElse(SINGLE);
+    }
+
+    /** Reads a word that Outrider has written. Returns empty if it is unknown. */
+    public static Optional<CopyPolicy> stored(String word) {
+        return word.equals(ONE_PROJECT.reportedWord()) ? Optional.of(ONE_PROJECT) : of(word);
     }
 
     /** Parses the value of a label. Returns empty if the value is unknown. */
     public static Optional<CopyPolicy> of(String word) {
-        return Stream.of(POOL, ONE_AT_A_TIME, ONE_PROJECT, SINGLE, THIS_NODE_ONLY)
-                .filter(one -> one.reportedWord().equalsIgnoreCase(word.strip()))
+        return Stream.of(POOL, ONE_AT_A_TIME, SINGLE, THIS_NODE_ONLY)
+                .filter(one -> one.word().equalsIgnoreCase(word.strip()))
                 .findFirst();
     }
 }

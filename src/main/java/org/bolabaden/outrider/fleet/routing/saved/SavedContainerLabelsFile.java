@@ -29,7 +29,7 @@ final class SavedContainerLabelsFile {
             return copies.entrySet().stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey,
-                            one -> CopyPolicy.of(one.getValue()).orElse(CopyPolicy.THIS_NODE_ONLY)));
+                            one -> CopyPolicy.stored(one.getValue()).orElse(CopyPolicy.THIS_NODE_ONLY)));
         }
     }
 

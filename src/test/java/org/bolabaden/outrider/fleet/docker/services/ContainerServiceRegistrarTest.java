@@ -149,6 +149,7 @@ class ContainerServiceRegistrarTest {
     @CsvSource({
         "this-node-only, THIS_NODE_ONLY, 0, 0",
         "one-by-one, THIS_NODE_ONLY, 0, 1",
+        "own-data, THIS_NODE_ONLY, 0, 1",
         "one-at-a-time, ONE_AT_A_TIME, 1, 0",
         "pool, POOL, 1, 0"
     })
