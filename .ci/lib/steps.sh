@@ -103,7 +103,7 @@ build_image() {
 
 # The options are for the builder's own JVM, and do not change the executable.
 compile_image() {
-    local builder=(+UseTransparentHugePages "${THRIFTY_COMPILER[@]}")
+    local builder=(+UseTransparentHugePages InitialRAMPercentage=25 "${THRIFTY_COMPILER[@]}")
     with_graalvm "$graalvm" ./mvnw cyclonedx:makeBom quarkus:build jdeb:jdeb@default -Dnative \
         -Dquarkus.native.additional-build-args-append="$(IFS=, && echo "${builder[*]/#/-J-XX:}")"
 }

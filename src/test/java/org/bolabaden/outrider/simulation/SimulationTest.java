@@ -91,6 +91,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("long")
     @EnabledIfSystemProperty(
             named = "outrider.simulation.steps",
             matches = "[0-9]+",

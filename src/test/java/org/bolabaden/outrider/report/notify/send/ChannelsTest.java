@@ -190,6 +190,7 @@ class ChannelsTest {
     }
 
     @Test
+    @Tag("long")
     @EnabledIfSystemProperty(named = "outrider.ntfy", matches = ".+", disabledReason = "./verify --versions runs it")
     void aRealNtfyTakesAMassFailureAsAText() throws Exception {
         int port = FreePorts.next();
