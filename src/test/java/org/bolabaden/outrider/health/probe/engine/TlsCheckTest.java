@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,17 +25,14 @@ class TlsCheckTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     private static TestingCertificates certificates;
+
+    @AutoClose
     private static EngineFixture engine;
 
     @BeforeAll
     static void start() throws Exception {
         certificates = new TestingCertificates();
         engine = EngineFixture.trusting(certificates.trust());
-    }
-
-    @AfterAll
-    static void stop() {
-        engine.close();
     }
 
     @ParameterizedTest
@@ -47,8 +44,7 @@ class TlsCheckTest {
         "stranger, tls:untrusted"
     })
     void theCertificateDecides(String certificate, String outcome) throws Exception {
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server(certificate), TestingHttpServer.status(200, "ok"))) {
+        try (TestingHttpServer server = certificates.showing(certificate)) {
             assertThat(engine.outcome(https(server, "localhost"))).isEqualTo(outcome);
         }
     }
@@ -66,12 +62,10 @@ class TlsCheckTest {
 
     @Test
     void anAddressIsVerifiedAsAnAddress() throws Exception {
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server("good"), TestingHttpServer.status(200, ""))) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             assertThat(engine.outcome(https(server, "127.0.0.1"))).isEqualTo("passed");
         }
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server("elsewhere"), TestingHttpServer.status(200, ""))) {
+        try (TestingHttpServer server = certificates.showing("elsewhere")) {
             assertThat(engine.outcome(https(server, "127.0.0.1"))).isEqualTo("tls:name_mismatch");
         }
     }
@@ -92,8 +86,7 @@ class TlsCheckTest {
 
     @Test
     void manyChecksAtOnceAllPass() throws Exception {
-        try (TestingHttpServer server =
-                TestingHttpServer.overTls(certificates.server("good"), TestingHttpServer.status(200, "ok"))) {
+        try (TestingHttpServer server = certificates.showing("good")) {
             Backend[] backends = new Backend[20];
             for (int i = 0; i < backends.length; i++) {
                 backends[i] = https(server, "localhost")
