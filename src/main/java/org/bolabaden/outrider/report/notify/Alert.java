@@ -105,6 +105,11 @@ public record Alert(AlertType type, String subject, Cause cause, Cause reported,
         };
     }
 
+    /** Returns true for a copy without clients beside one that serves. It is the same on all nodes, and never ends by itself. */
+    boolean isRefusedCopy() {
+        return cause.kind() == CauseKind.SECOND_COPY && !isOutage();
+    }
+
     /** Returns how long the overview must have had it before any receiver is told. */
     Duration minDuration() {
         if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {

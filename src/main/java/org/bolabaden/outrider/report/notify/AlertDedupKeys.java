@@ -42,7 +42,7 @@ record AlertDedupKeys(String node) {
     private String place(Alert alert) {
         Cause cause = alert.cause();
         if (alert.isOutage()
-                || cause.kind() == CauseKind.SECOND_COPY
+                || alert.isRefusedCopy()
                 || !cause.about().equals(Cause.About.CONFIGURATION)
                 || !cause.down().isEmpty()) {
             return "";

@@ -40,7 +40,7 @@ record DebouncedAlert(Alert alert, Instant since, Optional<Instant> firstCrash, 
 
     /** Returns when it has lasted long enough. */
     Instant ready(FiringAlerts alerts, AlertDelay delay) {
-        if (!delay.isSet()) {
+        if (!delay.isSet() || alert.isRefusedCopy()) {
             return since.plus(alerts.minDuration(alert));
         }
         Instant usual = since.plus(Collections.max(List.of(delay.untilAlert(), alert.minDuration())));

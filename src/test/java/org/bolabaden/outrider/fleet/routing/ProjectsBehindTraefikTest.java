@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which of a node's projects with one router its Traefik gets to see, and what the node tells its peers of them. */
 class ProjectsBehindTraefikTest {
@@ -193,13 +191,17 @@ class ProjectsBehindTraefikTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shop@file", "shop@docker"})
-    void aFilesRouterHasAHolderOnlyIfItLeadsToAContainer(String service) throws IOException {
-        decideWith("shop@file", service, RULE);
+    @CsvSource({
+        "shop@file, shop@file, UNSAID",
+        "shop@file, shop@docker, ONE_PROJECT",
+        "shop@docker, shop@file, ONE_PROJECT",
+        "shop@docker, noop@internal, UNSAID"
+    })
+    void aRouterHasAHolderIfAContainerMayBeBehindIt(String router, String service, CopyPolicy expected)
+            throws IOException {
+        decideWith(router, service, RULE);
 
-        assertThat(told())
-                .isEqualTo(Map.of("shop@file", CopyPolicy.UNSAID, "shop@docker", CopyPolicy.ONE_PROJECT)
-                        .get(service));
+        assertThat(told()).isEqualTo(expected);
     }
 
     /** The files are those of 0.8.0, whose holder had a volume and whose peer noted an empty one. */
@@ -221,7 +223,7 @@ class ProjectsBehindTraefikTest {
         List<Event> events = new ArrayList<>();
         node.restarted(new RoutingStateStore(state, events::add).last(), now).hears(LocalRoutingReport.NONE);
         up("copy", UNLABELLED);
-        up("shop", "own-data");
+        up("shop", UNLABELLED);
 
         decide();
 

@@ -36,6 +36,17 @@ class AlertDelayTest {
         assertThat(fleet.messages).isEmpty();
     }
 
+    @Test
+    void aRefusedCopyIsToldOnceAndWithoutTheDelay() {
+        Cause refused = Cause.ofConfiguration(
+                CauseKind.SECOND_COPY, "wiki birch", "a second copy is denied traffic", "why", "next", Heard.START);
+
+        fleet.allSee(15, refused);
+        assertThat(fleet.messages).hasSize(1);
+        fleet.allSee(600, refused);
+        assertThat(fleet.messages).hasSize(1);
+    }
+
     private static Cause lostRecords(String... sites) {
         return Cause.ofOutage(
                 CauseKind.NAME, "lost_address 1", "no address in DNS", "why", "next", Heard.START, List.of(sites));

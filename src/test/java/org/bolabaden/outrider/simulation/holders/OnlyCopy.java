@@ -40,6 +40,7 @@ final class OnlyCopy {
     private enum Change {
         RESTART,
         UPDATE,
+        ROLLOUT,
         RENAMED_FOLDER,
         OTHER_LABELS,
         RENAMED_NODE,
@@ -113,6 +114,7 @@ final class OnlyCopy {
                 only.runs = true;
             }
             case UPDATE -> recreate(only.project, only.copies);
+            case ROLLOUT -> rollOut();
             case RENAMED_FOLDER -> recreate(only.project + "x", only.copies);
             case OTHER_LABELS -> {
                 recreate(only.project, any(words));
@@ -127,6 +129,16 @@ final class OnlyCopy {
         fleet.down(only);
         betweenSteps();
         up(only.host, project, word);
+    }
+
+    /** A second replica starts beside the first, which is then removed. */
+    private void rollOut() {
+        Database old = only;
+        up(old.host, old.project, old.copies);
+        only.service = old.service;
+        only.replica = old.replica + 1;
+        betweenSteps();
+        fleet.down(old);
     }
 
     /** The other nodes hear of the removal, or the old copy would be a rival. */

@@ -33,6 +33,7 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Ma
 
     static CopyLabels of(TraefikConfig config, DiscoveryRules rules) {
         CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>(), new HashMap<>());
+        // A header also counts for the other routers with its service or its rule, such as the one for plain HTTP.
         Set<String> withHeader = new HashSet<>();
         boolean anySets = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
@@ -58,11 +59,12 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Ma
                                 .ifPresent(setting -> {
                                     labels.take(router, hosts, setting);
                                     withHeader.add(router.service());
+                                    withHeader.add(router.ruleText());
                                 }));
             }
         }
         Stream.concat(config.http().routers().values().stream(), config.tcp().routers().values().stream())
-                .filter(router -> !withHeader.contains(router.service()))
+                .filter(router -> !withHeader.contains(router.service()) && !withHeader.contains(router.ruleText()))
                 .forEach(router -> labels.noteContainer(router, hosts(router, rules), rules.labelled()));
         rules.labelled().forEach((host, labelled) -> {
             labels.put(Set.of(host), labelled);
@@ -91,15 +93,20 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Ma
     /** Traefik may have a router before Docker has told of its container, so the default goes by the provider. */
     private void noteContainer(Router router, Set<String> hosts, Map<String, CopyPolicy> labelled) {
         String key = CopySettingKeys.ofRouter(router.shortName());
-        boolean unlabelled = (router.provider().equals(LabelConfigParser.PROVIDER)
-                        || router.service().endsWith("@" + LabelConfigParser.PROVIDER))
-                && hosts.stream().noneMatch(labelled::containsKey);
+        boolean unlabelled = mayLeadToAContainer(router) && hosts.stream().noneMatch(labelled::containsKey);
         CopyPolicy ofService = labelled.getOrDefault(
                 CopySettingKeys.ofService(router.service()), unlabelled ? CopyPolicy.ONE_PROJECT : CopyPolicy.UNSAID);
         CopyPolicy setting = labelled.getOrDefault(key, ofService);
 
         ofContainers.put(key, setting);
         hosts.forEach(host -> ofContainers.merge(host, setting, CopyPolicy::stricter));
+    }
+
+    /** Traefik's own services, as behind a redirect, have no data. */
+    private static boolean mayLeadToAContainer(Router router) {
+        return router.service().endsWith("@" + LabelConfigParser.PROVIDER)
+                || (router.provider().equals(LabelConfigParser.PROVIDER)
+                        && !router.service().endsWith("@internal"));
     }
 
     /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
