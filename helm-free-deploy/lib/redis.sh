@@ -75,7 +75,7 @@ redis_sets() { # SERVICE PORT WORD...
 tell_running_redis() {
     protect_running_sentinel
     follow_protected_sentinels
-    protect_upgraded_fleet
+    protect_open_fleet
     follow_number_of_nodes
 }
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Whether the fleet's Sentinels ask for Redis' password. Those of a new fleet do. Those of an older one cannot log in to a Sentinel that
-# asks, and would lose its vote, so a node that joins does as the others do, until all are upgraded. Sourced by redis.sh.
+# Whether the fleet's Sentinels ask for Redis' password. One that has none, as from an old backup, cannot log in to a Sentinel that asks,
+# and would lose its vote. So a node that joins does as the others do, until all of them answer. Sourced by redis.sh.
 
 # Sends the commands, each of which must have an answer of one line, and prints the last answer. It needs no container.
 sentinel_answer() { # ADDRESS COMMAND...
@@ -83,19 +83,6 @@ protect_sentinels() {
     done
 }
 
-# Succeeds if no other node's Outrider is older than these scripts. One that this node has not heard counts as older.
-is_fleet_upgraded() {
-    local node version own
-    read -r own _ <<<"$(version_of "$HERE")"
-    for node in ${SETTINGS[NODES]}; do
-        if [ "${node%%=*}" = "${SETTINGS[NODE]}" ]; then continue; fi
-        version=$(outrider_here node state "${node%%=*}" 2>/dev/null </dev/null | sed -n 's/^VERSION=//p') || return
-        if [ -z "$version" ] || ! is_at_least "$own" "$version"; then return 1; fi
-    done
-}
-
-protect_upgraded_fleet() {
-    if [ "$(sentinel_state "${SETTINGS[NODE_ADDRESS]}")" = open ] || [ "$(state_of_other_sentinels)" = open ] && is_fleet_upgraded; then
-        protect_sentinels
-    fi
+protect_open_fleet() {
+    if [ "$(sentinel_state "${SETTINGS[NODE_ADDRESS]}")" = open ] || [ "$(state_of_other_sentinels)" = open ]; then protect_sentinels; fi
 }

@@ -5,7 +5,6 @@ import static org.bolabaden.outrider.deployment.InstallerHosts.BOOTSTRAP;
 
 import java.nio.file.Path;
 import org.bolabaden.outrider.deployment.InstallerHosts.Host;
-import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,9 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("long")
 class JoiningSentinelTest {
-    private static final String LAST_WITH_OPEN_SENTINELS = "633e50a7";
     private static final String FILE = "/var/lib/bolabaden/sentinel/sentinel.conf";
-    private static final String NEWER = "100.0.0";
     private static final String PING = "redis-cli -h $(sed -n 's/^bind //p' " + FILE + ") -p 26379 ping";
 
     private InstallerHosts hosts;
@@ -83,41 +80,36 @@ class JoiningSentinelTest {
     }
 
     @Test
-    void anOlderFleetStaysOpenUntilAllItsNodesAreUpgradedAndAnOlderBackupThenFollows() {
-        install(first, first.bootstrapOf(LAST_WITH_OPEN_SENTINELS));
-        start(first);
-        stop(first);
-        install(first, first.bootstrapOf(ReleasedProgram.COMMIT));
+    void anOpenFleetAsksForThePasswordOnceAllSentinelsAnswerAndAnOlderBackupThenFollows() {
         install(first, BOOTSTRAP);
+        first.sh("sed -i '/^requirepass/d; /sentinel-pass/d' " + FILE);
         start(first);
-        assertThat(afterTheInstallersLastStep(first, NEWER)).contains("one of them does not answer");
+        assertThat(afterTheInstallersLastStep(first)).contains("one of them does not answer");
         assertThat(start(first)).contains("PONG");
 
         install(second, BOOTSTRAP);
-        start(second);
-        assertThat(afterTheInstallersLastStep(second, "0.4.0")).contains("PONG");
+        assertThat(start(second)).contains("PONG");
         second.sh("cp " + FILE + " /run/backup");
 
-        afterTheInstallersLastStep(first, NEWER);
+        afterTheInstallersLastStep(first);
         assertThat(start(first)).contains("NOAUTH");
         assertThat(start(second)).contains("NOAUTH");
 
         stop(second);
         second.sh("cp /run/backup " + FILE);
         assertThat(start(second)).contains("PONG");
-        assertThat(afterTheInstallersLastStep(second, NEWER)).contains("NOAUTH");
+        assertThat(afterTheInstallersLastStep(second)).contains("NOAUTH");
     }
 
-    /** The Sentinel runs on the host itself, so {@code compose exec -T sentinel COMMAND} is that command. These nodes run no Outrider that could tell the other's version. */
-    private static String afterTheInstallersLastStep(Host host, String othersVersion) {
+    /** The Sentinel runs on the host itself, so {@code compose exec -T sentinel COMMAND} is that command. */
+    private static String afterTheInstallersLastStep(Host host) {
         return host.sh("""
                 set -uo pipefail
                 HERE=/run/checkout/helm-free-deploy
                 for part in messages settings files secrets node redis; do . /run/checkout/helm-free-deploy/lib/$part.sh; done
                 settle /etc/bolabaden/node.env no
                 compose() { "${@:4}"; }
-                outrider_here() { echo VERSION=%s; }
                 must 'the step fails' tell_running_redis 2>&1
-                """.formatted(othersVersion) + PING);
+                """ + PING);
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.cli.nodes;
 
-import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
@@ -21,11 +20,9 @@ final class NodeStatusCommand extends BaseCommand {
     public Integer call() throws Exception {
         SidecarClient sidecar = sidecar();
         Terminal terminal = terminal();
-        Optional<PeerJson.Peer> heard = sidecar.list("/api/v1/peers", PeerJson.Peer.class).stream()
-                .filter(peer -> peer.node().equalsIgnoreCase(name) && peer.up())
-                .findFirst();
-        terminal.say("HEARD=" + (heard.isPresent() ? "yes" : "no"));
-        heard.flatMap(PeerJson.Peer::version).ifPresent(version -> terminal.say("VERSION=" + version));
+        boolean heard = sidecar.list("/api/v1/peers", PeerJson.Peer.class).stream()
+                .anyMatch(peer -> peer.node().equalsIgnoreCase(name) && peer.up());
+        terminal.say("HEARD=" + (heard ? "yes" : "no"));
         sidecar.list("/api/v1/drains", DrainsJson.Drain.class).stream()
                 .filter(drain -> drain.kind().equals("node") && drain.target().equalsIgnoreCase(name))
                 .forEach(drain -> terminal.say("DRAINED=" + drain.reason().orElse("")));
