@@ -99,6 +99,7 @@ class OwnersChangesTest {
     /** A node that began before discovery and the registry of peers, and has been upgraded to the last release. */
     private Bootstrapped begunWithTheSecondRelease(Path scripts) {
         released("151b60d", scripts);
+        released("0c4a58c", scripts);
         return released(ReleasedProgram.COMMIT, scripts);
     }
 

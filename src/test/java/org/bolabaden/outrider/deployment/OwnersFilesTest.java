@@ -119,6 +119,7 @@ class OwnersFilesTest {
                 + " /var/lib/settings/haproxy/haproxy.cfg";
         host.sh(SHARED + OWN + "own " + own + "; chown 472 /var/lib/data/grafana/grafana.db\n"
                 + host.bootstrapOf("0946195") + " --no-start");
+        host.sh(SHARED + host.bootstrapOf("0c4a58c") + " --no-start");
         host.sh(SHARED + host.bootstrapOf(ReleasedProgram.COMMIT) + " --no-start");
 
         host.sh(SHARED + INSTALL);
