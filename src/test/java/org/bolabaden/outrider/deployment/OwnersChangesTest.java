@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class OwnersChangesTest {
     /** The one line that an upgrade adds to watcher.yaml unasked. */
-    private static final String READ_TOKEN = "  read_token_file: /etc/bolabaden/secrets/status_token\n";
-
     private static final String TWO = "node1.example.org=10.8.0.1 node2.example.org=10.8.0.2";
 
     @TempDir
@@ -104,7 +102,7 @@ class OwnersChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0946195", "0c4a58c"})
+    @ValueSource(strings = {"a2d4c0e", "0c4a58c"})
     void aNodeOfAnOlderReleaseIsRefusedAndNothingIsWritten(String commit, @TempDir Path scripts) {
         released(commit, scripts);
         Map<String, String> before = Bootstrapped.tree(directory);
@@ -140,11 +138,7 @@ class OwnersChangesTest {
 
         again();
 
-        assertThat(node.etc().resolve("watcher.yaml")).content().containsOnlyOnce(READ_TOKEN);
-        assertThat(own)
-                .noneMatch(Files::isSymbolicLink)
-                .map(file -> Deployment.text(file).replace(READ_TOKEN, ""))
-                .isEqualTo(before);
+        assertThat(own).noneMatch(Files::isSymbolicLink).map(Deployment::text).isEqualTo(before);
         assertThat(node.etc().resolve("distribution.yaml")).doesNotExist();
         assertThat(node.etc().resolve("haproxy/base.cfg"))
                 .content()
@@ -184,7 +178,7 @@ class OwnersChangesTest {
         assertThat(node.etc().resolve("services.d/a.yaml").toRealPath())
                 .isEqualTo(node.etc().resolve("registry/services.d/a.yaml").toRealPath());
         assertThat(node.etc().resolve("services.yaml")).isSymbolicLink();
-        assertThat(Deployment.text(node.etc().resolve("watcher.yaml")).replace(READ_TOKEN, ""))
+        assertThat(Deployment.text(node.etc().resolve("watcher.yaml")))
                 .startsWith(watcher)
                 .contains("\ndiscovery: ", "\nsource: registry/services.yaml");
         assertThat(traefik(node).at("/providers/docker/exposedByDefault").asBoolean(true))
