@@ -137,19 +137,6 @@ public final class Plans {
         return this;
     }
 
-    public Plans asIfUp(String host, int port) {
-        services.get(service)
-                .add(ServerPlans.of(
-                        backend(host, port, Optional.empty()),
-                        Admin.READY,
-                        Weight.DEFAULT,
-                        Role.ACTIVE,
-                        Optional.empty(),
-                        "test",
-                        ServerStateChangeOptions.of(Order.SERVE_AS_IF_UP)));
-        return this;
-    }
-
     /** Adds a server that passes Outrider's check, and is out because HAProxy's last check has failed. */
     public Plans downByHaproxy(String host, int port) {
         services.get(service)

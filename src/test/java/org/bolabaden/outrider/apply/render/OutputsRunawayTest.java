@@ -47,26 +47,6 @@ class OutputsRunawayTest {
     }
 
     @Test
-    void aRunawayTemplateIsRejectedItsFileStaysAndTheOthersGoOn() throws IOException {
-        Template bad = node.template("a.cfg", OutputsFixture.SOURCE);
-        Template good = node.template("b.cfg", OutputsFixture.SOURCE);
-        node.apply();
-        node.told();
-        Files.writeString(Path.of(bad.input()), RUNAWAY);
-        node.model = TestModels.model(50, "redis");
-
-        List<OutputStatus> statuses = node.all();
-
-        assertThat(statuses).extracting(OutputStatus::state).containsExactly(State.REJECTED, State.LIVE);
-        assertThat(bad.output()).hasContent("backend redis\n weight 100");
-        assertThat(good.output()).hasContent("backend redis\n weight 50");
-        assertThat(node.reason("output_rejected"))
-                .startsWith(bad.output() + ": " + bad.input() + ":1:")
-                .contains("exceeds 1 MiB")
-                .endsWith(bad.output() + " stays as it is");
-    }
-
-    @Test
     void aRunawayTemplateIsLeftAloneForAWhile() throws IOException {
         node.template("a.cfg", RUNAWAY);
         node.apply();

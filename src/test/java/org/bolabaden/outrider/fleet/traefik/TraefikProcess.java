@@ -237,14 +237,6 @@ public final class TraefikProcess implements AutoCloseable {
                 HttpResponse.BodyHandlers.discarding());
     }
 
-    public void delete(String name) {
-        try {
-            Files.delete(provided().resolve(name));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
     /** Where an entry point listens on loopback. */
     public int port(String entryPoint) {
         return ports.get(entryPoint);

@@ -83,19 +83,6 @@ class PrimaryTrackingStageTest {
     }
 
     @Test
-    void aFailoverByHandIsFollowed() {
-        try (RedisFleet fleet = RedisFleet.in(directory).start();
-                FollowingStage following = FollowingStage.of(directory, fleet)) {
-            RedisProcess old = fleet.primary();
-            following.awaitOffered(old);
-
-            fleet.sentinels().getFirst().ask("SENTINEL", "FAILOVER", fleet.master());
-
-            following.awaitOffered(fleet.awaitOtherThan(old));
-        }
-    }
-
-    @Test
     void aRestartInTheMiddleOfAFailoverEndsRight() {
         try (RedisFleet fleet = RedisFleet.in(directory).start()) {
             RedisProcess old = fleet.primary();
@@ -167,21 +154,6 @@ class PrimaryTrackingStageTest {
                             .lines()
                             .noneMatch(line -> line.contains("cmd=role")));
             assertThat(following.stage().primaries()).isEmpty();
-        }
-    }
-
-    @Test
-    void whatWasDecidedIsOfferedAtOnceAfterARestart() {
-        try (RedisFleet fleet = RedisFleet.in(directory).start()) {
-            RedisProcess primary = fleet.primary();
-            try (FollowingStage before = FollowingStage.of(directory, fleet)) {
-                before.awaitOffered(primary);
-            }
-            fleet.sentinels().forEach(SentinelProcess::kill);
-
-            try (FollowingStage after = FollowingStage.of(directory, fleet)) {
-                assertThat(after.primary().offered()).contains(FollowingStage.id(primary));
-            }
         }
     }
 

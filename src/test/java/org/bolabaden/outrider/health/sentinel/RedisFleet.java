@@ -51,12 +51,6 @@ public final class RedisFleet implements AutoCloseable {
             this.directory = directory;
         }
 
-        /** The name that the sentinels know it by; default {@code redis-main}. */
-        public Builder master(String name) {
-            master = name;
-            return this;
-        }
-
         public Builder replicas(int count) {
             replicas = count;
             return this;

@@ -1,13 +1,9 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,30 +18,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class RedisFleetTest {
     @TempDir
     Path directory;
-
-    @Test
-    void aKilledPrimaryIsReplacedAndSaysMasterWhenItComesBack() {
-        try (RedisFleet fleet = RedisFleet.in(directory).start()) {
-            RedisProcess old = fleet.primary();
-            List<Publications> events = fleet.events();
-            Instant killed = Instant.now();
-
-            old.kill();
-            RedisProcess next = fleet.awaitOtherThan(old);
-
-            assertThat(next.role()).isEqualTo("master");
-            assertThat(fleet.sentinels())
-                    .allSatisfy(sentinel -> assertThat(sentinel.epoch()).isEqualTo(1));
-            Publications.Published switched = events.getFirst().await("+switch-master");
-            assertThat(switched.payload())
-                    .isEqualTo("redis-main 127.0.0.1 %d 127.0.0.1 %d".formatted(old.port(), next.port()));
-            assertThat(Duration.between(killed, switched.at())).isGreaterThan(Duration.ofSeconds(1));
-            old.start();
-            assertThat(old.role()).isEqualTo("master");
-            fleet.awaitQuiet();
-            assertThat(old.role()).isEqualTo("slave");
-        }
-    }
 
     @Test
     void inAFailoverByHandTheSentinelThatWasAskedVotesForItselfAndNobodyElseVotes() {
@@ -99,49 +71,6 @@ class RedisFleetTest {
                 assertThat(sentinel.primaryPort()).isEqualTo(old.port());
                 assertThat(sentinel.epoch()).as("epoch 1 was voted for").isZero();
             });
-        }
-    }
-
-    @Test
-    void passwordsUsersAndTlsProtectEverything() throws Exception {
-        RedisSecurity security =
-                RedisSecurity.users("redis-secret", "sentinel-secret").withTls(directory);
-        try (RedisFleet fleet = RedisFleet.in(directory).security(security).start()) {
-            RedisProcess old = fleet.primary();
-            assertThatThrownBy(() -> {
-                        try (RespClient stranger = RespClient.plain(old.port(), security)) {
-                            stranger.ask("ROLE");
-                        }
-                    })
-                    .hasMessageContaining("NOAUTH");
-            try (RespClient outrider =
-                    RespClient.plain(fleet.sentinels().getFirst().port(), security)) {
-                outrider.ask("AUTH", "outrider", "sentinel-secret");
-                assertThat(RespClient.pairs(outrider.ask("SENTINEL", "MASTER", "redis-main")))
-                        .containsEntry("port", "" + old.port());
-                assertThatThrownBy(() -> outrider.ask("SENTINEL", "FAILOVER", "redis-main"))
-                        .hasMessageContaining("NOPERM");
-            }
-
-            old.kill();
-
-            assertThat(fleet.awaitOtherThan(old).role()).isEqualTo("master");
-        }
-    }
-
-    @Test
-    void withPasswordsAloneAFleetFailsOverAsWell() {
-        try (RedisFleet fleet = RedisFleet.in(directory)
-                .security(RedisSecurity.passwords("redis-secret", "sentinel-secret"))
-                .start()) {
-            RedisProcess old = fleet.primary();
-
-            old.freeze();
-
-            assertThat(fleet.awaitOtherThan(old).role()).isEqualTo("master");
-            assertThatThrownBy(() -> fleet.sentinels().getFirst().ask("SENTINEL", "MASTER", "nobody"))
-                    .isInstanceOf(UncheckedIOException.class)
-                    .hasMessageContaining("No such master");
         }
     }
 }

@@ -109,27 +109,6 @@ final class SentinelRelay implements AutoCloseable {
         }
     }
 
-    /** Says that the sentinel had published this. */
-    void publish(String channel, String payload) {
-        StringBuilder message = new StringBuilder("*4\r\n");
-        for (String word : List.of("pmessage", "*", channel, payload)) {
-            message.append('$')
-                    .append(word.length())
-                    .append("\r\n")
-                    .append(word)
-                    .append("\r\n");
-        }
-        for (Socket client : subscribed) {
-            try {
-                synchronized (client) {
-                    client.getOutputStream().write(message.toString().getBytes(StandardCharsets.ISO_8859_1));
-                }
-            } catch (IOException gone) {
-                subscribed.remove(client);
-            }
-        }
-    }
-
     @Override
     public void close() {
         try {

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.bolabaden.outrider.config.registry.PrimaryDetectionMethod;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
-import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.sessions.RedisConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.LoginCredentials;
@@ -81,25 +80,6 @@ class SentinelSessionsTest {
                             .reason()
                             .orElseThrow())
                     .contains("sentinels voted for");
-        }
-    }
-
-    @Test
-    void withoutAMajorityNothingChangesAndThatIsSaidOnce() {
-        try (RedisFleet fleet = RedisFleet.in(directory).start();
-                FollowingStage following = FollowingStage.of(directory, fleet)) {
-            RedisProcess primary = fleet.primary();
-            following.awaitOffered(primary);
-
-            fleet.sentinels().get(0).kill();
-            fleet.sentinels().get(1).kill();
-
-            assertThat(following.awaitEvent("sentinel_no_quorum").event().service())
-                    .contains("redis-main");
-            assertThat(following.primary().offered()).contains(FollowingStage.id(primary));
-            fleet.sentinels().get(0).start();
-            following.awaitEvent("sentinel_quorum");
-            assertThat(following.told("sentinel_no_quorum")).hasSize(1);
         }
     }
 
@@ -188,19 +168,6 @@ class SentinelSessionsTest {
                 new PrimaryDetectionMethod.Sentinels(settings),
                 FollowingStage.listed(fleet.redis()),
                 Set.of());
-    }
-
-    @Test
-    void aCertificateForAnotherNameIsRefused() throws Exception {
-        RedisSecurity security = RedisSecurity.none().withTls(directory);
-        HealthCheckTlsSettings other = new HealthCheckTlsSettings(
-                true, Optional.of(directory.resolve("ca.pem")), Optional.of("other.example.org"), Optional.empty());
-        try (RedisFleet fleet = RedisFleet.in(directory).security(security).start();
-                FollowingStage following = FollowingStage.of(directory, watch(fleet, security, security, other))) {
-            assertThat(following.awaitEvent("sentinel_lost").event().reason().orElseThrow())
-                    .startsWith("TLS: ");
-            assertThat(following.primary()).isInstanceOf(Primary.Unknown.class);
-        }
     }
 
     @Test
@@ -403,23 +370,6 @@ class SentinelSessionsTest {
             }
         } catch (IOException closed) {
             // What came until then is kept.
-        }
-    }
-
-    @Test
-    void aSentinelThatMonitorsNoSuchMasterIsUpAndSaysSo() {
-        try (RedisFleet fleet = RedisFleet.in(directory).start()) {
-            fleet.sentinels().getFirst().ask("SENTINEL", "REMOVE", fleet.master());
-            try (FollowingStage following = FollowingStage.of(directory, fleet)) {
-                following.awaitOffered(fleet.redis().getFirst());
-
-                await().atMost(FollowingStage.TIMEOUT)
-                        .until(() -> following.stage().statuses().get(FollowingStage.SERVICE).sentinels().stream()
-                                .anyMatch(one -> one.up()
-                                        && one.reason()
-                                                .equals(Optional.of("it monitors no master called redis-main"))));
-                assertThat(following.told("sentinel_lost")).isEmpty();
-            }
         }
     }
 

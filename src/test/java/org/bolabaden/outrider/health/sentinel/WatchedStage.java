@@ -40,16 +40,14 @@ final class WatchedStage implements AutoCloseable {
 
     /** Follows the fleet by all of its sentinels, and knows whom they name. */
     static WatchedStage of(Path directory, RedisFleet fleet) {
-        return of(directory, fleet, fleet.redis(), places(fleet.sentinels()), Optional.empty());
+        return of(directory, fleet, Optional.empty());
     }
 
-    /** The same, with other backends, other places of the sentinels, or an isolation time. */
-    static WatchedStage of(
-            Path directory,
-            RedisFleet fleet,
-            List<RedisProcess> listed,
-            List<Endpoint> sentinels,
-            Optional<Duration> isolation) {
+    /** The same, with a time after which a node without a majority withholds the primary. */
+    static WatchedStage of(Path directory, RedisFleet fleet, Optional<Duration> isolation) {
+        List<Endpoint> sentinels = fleet.sentinels().stream()
+                .map(one -> FollowingStage.local(one.port()))
+                .toList();
         SentinelSettings settings = new SentinelSettings(
                 fleet.master(),
                 sentinels,
@@ -61,15 +59,11 @@ final class WatchedStage implements AutoCloseable {
         SinglePrimaryService service = new SinglePrimaryService(
                 FollowingStage.SERVICE,
                 new PrimaryDetectionMethod.Sentinels(settings),
-                FollowingStage.listed(listed),
+                FollowingStage.listed(fleet.redis()),
                 Set.of());
         WatchedStage stage = new WatchedStage(state(directory), fleet, service);
         stage.following.awaitOffered(fleet.primary());
         return stage;
-    }
-
-    static List<Endpoint> places(List<SentinelProcess> sentinels) {
-        return sentinels.stream().map(one -> FollowingStage.local(one.port())).toList();
     }
 
     private static Path state(Path directory) {

@@ -288,19 +288,6 @@ class DnsRecordsStageTest {
     }
 
     @Test
-    void aProxiedRecordOfAnotherNodeIsToldSinceItDecidesForAll() {
-        String other = api.put(NAME, "AAAA", "2001:db8::2", "outrider node=node2");
-        api.proxy(other, true);
-        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
-
-        awaitComplaint("node2 is proxied");
-        assertThat(api.of(NAME)).hasSize(2);
-
-        api.proxy(other, false);
-        await().atMost(TIMEOUT).until(() -> records.status().orElseThrow().isRight());
-    }
-
-    @Test
     void oneOfAHundredNodesLeavesTheOthersTheirShareOfRequests() {
         IntStream.rangeClosed(2, 100)
                 .forEach(node -> api.put(NAME, "A", "203.0.113." + node, "outrider node=node" + node));

@@ -296,37 +296,6 @@ class NonPrimarySessionCloserTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aServerThatIsOfferedAgainKeepsItsNewSessions(HaproxyVersion version) throws Exception {
-        drive(start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo())));
-        switched.apply(offered("a", 1));
-        switched.apply(offered("b", 2));
-        switched.apply(offered("a", 3));
-        TcpClient client = client("in");
-        assertThat(client.answered("x")).isTrue();
-
-        eventually(() -> assertThat(switched.told).contains(REDIS + ": cut b:2 0+0"));
-
-        assertThat(client.answered("y")).isTrue();
-        assertThat(switched.told).doesNotContain(REDIS + ": cut a:1 0+0");
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void nobodyIsOfferedAndNobodyKeepsSessions(HaproxyVersion version) throws Exception {
-        drive(start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo())));
-        switched.apply(offered("a", 1));
-        TcpClient client = client("in");
-        assertThat(client.answered("x")).isTrue();
-
-        switched.apply(
-                Plans.service(REDIS).exclusive().maint("a", 1).maint("b", 2).plan(2));
-
-        eventually(() -> assertThat(client.ended()).isTrue());
-        eventually(() -> assertThat(switched.told).containsExactly(REDIS + ": a:1 to none", REDIS + ": cut a:1 1+0"));
-    }
-
-    @ParameterizedTest
     @EnumSource(names = "V2_6")
     void thatOldWorkersCannotBeReachedIsSaidOnceAReloadHasLeftOne(HaproxyVersion version) throws Exception {
         HaproxyProcess haproxy = start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo()));

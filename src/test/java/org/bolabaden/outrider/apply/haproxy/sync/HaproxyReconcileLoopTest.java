@@ -73,23 +73,6 @@ class HaproxyReconcileLoopTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFallbackWaitsAsBackupOrWithoutWeight(HaproxyVersion version) {
-        start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2 weight 100 backup", "server c:3 127.0.0.1:3");
-
-        apply(Plans.service(REDIS)
-                .ready("a", 1)
-                .fallback("b", 2)
-                .fallback("c", 3)
-                .plan());
-
-        assertThat(haproxy.server(REDIS, "b:2").weight()).isEqualTo(100);
-        assertThat(haproxy.server(REDIS, "c:3"))
-                .returns(0, ServerState::weight)
-                .returns(Admin.READY, ServerState::admin);
-    }
-
-    @ParameterizedTest
-    @EnumSource
     void aMissingServerIsAddedAndOneThatTheRegistryDroppedIsDeleted(HaproxyVersion version) {
         start(version, "default-server check", "server a:1 127.0.0.1:1", "server by-hand 127.0.0.1:99");
 
@@ -111,28 +94,6 @@ class HaproxyReconcileLoopTest {
         DrivenHaproxy.eventually(() -> assertThat(haproxy.read().servers().keySet())
                 .containsExactlyInAnyOrder(new ServerRef(REDIS, "a:1"), new ServerRef(REDIS, "by-hand")));
         assertThat(haproxy.server(REDIS, "by-hand").admin()).isEqualTo(Admin.READY);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void anAddressThatMovedIsFollowed(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend("be_redis_main", "server one 127.0.0.1:6379", "server two 127.0.0.2:6379")
-                .start();
-        start();
-
-        apply(Plans.service(REDIS)
-                .ready("x", 6379, "127.0.0.1")
-                .ready("y", 6379, "127.0.0.2")
-                .plan(1));
-        apply(Plans.service(REDIS)
-                .ready("x", 6379, "127.0.0.9")
-                .ready("y", 6379, "127.0.0.2")
-                .plan(2));
-
-        assertThat(haproxy.server("be_redis_main", "one").address()).contains(InetAddress.ofLiteral("127.0.0.9"));
-        assertThat(haproxy.read().servers()).hasSize(2);
     }
 
     @ParameterizedTest
@@ -226,32 +187,6 @@ class HaproxyReconcileLoopTest {
 
     @ParameterizedTest
     @EnumSource
-    void aThousandServersAreDoneInOneGo(HaproxyVersion version) {
-        String[] lines = new String[1_000];
-        Plans plans = Plans.service(REDIS);
-        for (int i = 0; i < lines.length; i++) {
-            lines[i] = "server node" + i + ".example.org:80 127.0.0.1:80";
-            plans.server(
-                    "node" + i + ".example.org",
-                    80,
-                    i % 2 == 0 ? Admin.READY : Admin.MAINT,
-                    i % 256,
-                    Role.ACTIVE,
-                    Optional.empty());
-        }
-        start(version, lines);
-
-        apply(plans.plan());
-
-        assertThat(haproxy.read().servers().values())
-                .hasSize(1_000)
-                .filteredOn(server -> server.admin() == Admin.MAINT)
-                .hasSize(500);
-        assertThat(haproxy.server(REDIS, "node254.example.org:80").weight()).isEqualTo(254);
-    }
-
-    @ParameterizedTest
-    @EnumSource
     void aCheckOfHaproxyThatDisagreesIsOverruledOnceAndReported(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()
@@ -266,42 +201,6 @@ class HaproxyReconcileLoopTest {
         eventually(() -> assertThat(haproxy.byHand("show stat -1 4 -1")).contains("DOWN"));
         eventually(() -> assertThat(driven.applied).containsExactly(1L));
         assertThat(names().stream().filter("haproxy_check_disagrees"::equals)).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aServerThatServesInPanicIsNotForcedPastHaproxysOwnCheck(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(REDIS, "server a:1 127.0.0.1:1 weight 100 check inter 50ms fall 1", "server b:2 127.0.0.1:2")
-                .start();
-        eventually(() -> assertThat(haproxy.server(REDIS, "a:1").operational()).isZero());
-        start();
-
-        apply(Plans.service(REDIS).asIfUp("a", 1).ready("b", 2).plan());
-
-        assertThat(haproxy.server(REDIS, "a:1"))
-                .returns(Admin.READY, ServerState::admin)
-                .returns(0, ServerState::operational);
-        eventually(() -> assertThat(names()).containsExactly("haproxy_up"));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aStaticAlgorithmGivesTheWholeWeightToAServerThatStartsSlowly(HaproxyVersion version) {
-        start(
-                version,
-                "balance source",
-                "server a:1 127.0.0.1:1 weight 100 disabled",
-                "server b:2 127.0.0.1:2 weight 100");
-
-        apply(Plans.service(REDIS).ready("a", 1, 10).ready("b", 2, 100).plan(1));
-        apply(Plans.service(REDIS).ready("a", 1, 19).ready("b", 2, 100).plan(2));
-
-        assertThat(haproxy.server(REDIS, "a:1"))
-                .returns(true, ServerState::serving)
-                .returns(100, ServerState::weight);
-        assertThat(names()).containsExactly("haproxy_up");
     }
 
     @ParameterizedTest

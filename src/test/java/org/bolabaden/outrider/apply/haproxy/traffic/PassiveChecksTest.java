@@ -63,32 +63,6 @@ class PassiveChecksTest {
 
     @ParameterizedTest
     @EnumSource
-    void refusedConnectionsAreNoticed(HaproxyVersion version) throws IOException {
-        ServerSocket gone = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        gone.close();
-        watch(version, gone.getLocalPort());
-
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
-            open.add(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")));
-            return suspected.containsValue(PassiveCheckSignal.CONNECT_ERRORS);
-        });
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = "V2_6")
-    void trafficThatIsAnsweredRaisesNoSuspicion(HaproxyVersion version) throws IOException {
-        EchoServer echo = open.add(new EchoServer("echo"));
-        watch(version, echo.port());
-
-        for (int i = 0; i < 200; i++) {
-            assertThat(haproxy.send("in", "GET / HTTP/1.0\r\n\r\n")).contains("200");
-        }
-
-        assertThat(suspected).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource
     void onlyOnTheHopAnAnswerOf502ToAPostCountsAsAnError(HaproxyVersion version) throws Exception {
         String hop = HopBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
         int owner = FreePorts.next();

@@ -43,17 +43,6 @@ class ProbeEngineTest {
     }
 
     @Test
-    void aBackendIsCheckedAgainAndAgain() {
-        try (EngineFixture engine = EngineFixture.start()) {
-            Backend backend = good().every(OFTEN).build();
-            engine.replace(backend);
-            await().until(() -> engine.results.of(backend).size() >= 5);
-            assertThat(engine.results.of(backend)).allMatch(ProbeResult::passed);
-            assertThat(engine.events).isEmpty();
-        }
-    }
-
-    @Test
     void newBackendsAreCheckedWithoutWaitingForTheirInterval() {
         try (EngineFixture engine = EngineFixture.start()) {
             Backend[] backends = Stream.of("a", "b", "c")

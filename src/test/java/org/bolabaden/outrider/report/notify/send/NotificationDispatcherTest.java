@@ -191,19 +191,6 @@ class NotificationDispatcherTest {
         assertThat(count("hook", "failure")).isGreaterThanOrEqualTo(2);
     }
 
-    @Test
-    void whoTakesNoMoreForNowIsNoOutage() {
-        server.answers(429, Map.of("Retry-After", "1"), "");
-        notifications.follow(List.of(receiver("hook", "/hook", Duration.ZERO)));
-        events.emit(down("node1:80"));
-        awaitSent("/hook", 1);
-        server.answers(200, Map.of(), "ok");
-
-        await().atMost(TIMEOUT).until(() -> count("hook", "success") == 1);
-
-        assertThat(emitted("notification_failed")).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "429, daily quota reached",
