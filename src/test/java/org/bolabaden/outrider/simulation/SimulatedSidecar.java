@@ -114,7 +114,8 @@ public final class SimulatedSidecar {
                         settings,
                         Optional.empty(),
                         machine.has(PlantedBug.IGNORES_THE_SHRINK_GUARD),
-                        RegistryChangeGuard.NONE),
+                        RegistryChangeGuard.NONE,
+                        (_, _) -> 0),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(

@@ -59,16 +59,6 @@ public final class EventLog implements EventSink, AutoCloseable {
     /**
      * Creates the log and starts its writer.
      *
-     * @param out where the lines go
-     * @param file where they go too
-     */
-    public EventLog(EventJson json, InstantSource clock, PrintStream out, Optional<RotatingEventLogFile> file) {
-        this(json, clock, out, json::line, file);
-    }
-
-    /**
-     * Creates the log and starts its writer.
-     *
      * @param outLine makes the lines for {@code out}; the file always gets JSON
      */
     public EventLog(

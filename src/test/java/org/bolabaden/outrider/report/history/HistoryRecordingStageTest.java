@@ -51,7 +51,11 @@ class HistoryRecordingStageTest {
 
     @AutoClose
     private final EventLog log = new EventLog(
-            new EventJson("node1"), () -> now, new PrintStream(OutputStream.nullOutputStream()), Optional.empty());
+            new EventJson("node1"),
+            () -> now,
+            new PrintStream(OutputStream.nullOutputStream()),
+            new EventJson("node1")::line,
+            Optional.empty());
 
     private HistoryRecordingStage history;
 

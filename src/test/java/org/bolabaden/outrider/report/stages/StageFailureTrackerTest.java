@@ -24,6 +24,7 @@ class StageFailureTrackerTest {
                 new EventJson("alder"),
                 InstantSource.system(),
                 new PrintStream(OutputStream.nullOutputStream()),
+                new EventJson("alder")::line,
                 Optional.empty())) {
             StageFailureTracker parts = new StageFailureTracker(events, Stream::empty);
             FailureReportingStateWriter disk = new FailureReportingStateWriter(events, "drains");

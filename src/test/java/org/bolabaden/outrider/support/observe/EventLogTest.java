@@ -27,7 +27,11 @@ class EventLogTest {
 
     private EventLog log(OutputStream out) {
         return new EventLog(
-                new EventJson("node1"), CLOCK, new PrintStream(out, true, StandardCharsets.UTF_8), Optional.empty());
+                new EventJson("node1"),
+                CLOCK,
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new EventJson("node1")::line,
+                Optional.empty());
     }
 
     @Test
@@ -152,6 +156,7 @@ class EventLogTest {
                 new EventJson("node1"),
                 now::get,
                 new PrintStream(written, true, StandardCharsets.UTF_8),
+                new EventJson("node1")::line,
                 Optional.empty())) {
             for (int i = 0; i < 12; i++) {
                 log.emit(down());
@@ -181,6 +186,7 @@ class EventLogTest {
                 new EventJson("node1"),
                 CLOCK,
                 new PrintStream(written, true, StandardCharsets.UTF_8),
+                new EventJson("node1")::line,
                 Optional.of(file));
     }
 

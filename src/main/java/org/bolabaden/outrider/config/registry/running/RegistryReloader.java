@@ -62,12 +62,7 @@ public final class RegistryReloader implements FailedWriteRetrier {
             Optional<LoadedRegistry> read,
             boolean force,
             RegistryChangeGuard guard,
-            ToIntBiFunction<NodeSettings, Registry> labelled) {
-        /** Creates the inputs for a node that has no services from labels. */
-        public Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force, RegistryChangeGuard guard) {
-            this(settings, read, force, guard, (_, _) -> 0);
-        }
-    }
+            ToIntBiFunction<NodeSettings, Registry> labelled) {}
 
     /**
      * Loads the registry for the first time. Unusable files do not prevent the start if the history has an earlier

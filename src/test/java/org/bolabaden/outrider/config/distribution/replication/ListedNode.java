@@ -90,7 +90,7 @@ final class ListedNode implements ReplicationPeers {
                     new RegistryHistory(files, state, events::add),
                     fleet::now,
                     events::add,
-                    new RegistryReloader.Start(settings, Optional.empty(), false, guard),
+                    new RegistryReloader.Start(settings, Optional.empty(), false, guard, (_, _) -> 0),
                     Runnable::run);
             replication = new RegistryReplicationStage(
                     files,

@@ -83,7 +83,8 @@ final class RegistryFixture {
                 history(),
                 () -> now,
                 events::add,
-                new RegistryReloader.Start(files.settings(), Optional.empty(), force, RegistryChangeGuard.NONE),
+                new RegistryReloader.Start(
+                        files.settings(), Optional.empty(), force, RegistryChangeGuard.NONE, (_, _) -> 0),
                 Runnable::run);
         stage = Optional.of(started);
         return started;

@@ -311,7 +311,7 @@ class RegistryReloaderTest {
                 () -> fixture.now,
                 fixture.events::add,
                 new RegistryReloader.Start(
-                        configDirectory.settings(), Optional.empty(), false, RegistryChangeGuard.NONE));
+                        configDirectory.settings(), Optional.empty(), false, RegistryChangeGuard.NONE, (_, _) -> 0));
 
         Awaitility.await().until(() -> !fixture.history().generations().isEmpty());
     }

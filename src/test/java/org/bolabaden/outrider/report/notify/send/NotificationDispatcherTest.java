@@ -55,6 +55,7 @@ class NotificationDispatcherTest {
             new EventJson("node1"),
             Clock.systemUTC(),
             new PrintStream(OutputStream.nullOutputStream()),
+            new EventJson("node1")::line,
             Optional.empty());
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final NotificationDispatcher notifications = new NotificationDispatcher(
