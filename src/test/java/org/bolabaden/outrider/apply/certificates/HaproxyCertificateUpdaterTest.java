@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
@@ -15,8 +16,6 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each supported HAProxy takes, renews and drops certificates over its socket. */
 @Tag("slow")
@@ -26,8 +25,7 @@ class HaproxyCertificateUpdaterTest {
 
     private final int port = FreePorts.next();
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aRunningHaproxyFollowsTheCertificates(HaproxyVersion version) throws Exception {
         TestAuthority ca = new TestAuthority(directory.resolve("ca"));
         CertificateWithKey first = ca.issue("shop.example.org").keyed();

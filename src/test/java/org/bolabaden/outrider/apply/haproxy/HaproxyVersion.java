@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.blackbox.Debian;
@@ -22,6 +23,11 @@ public enum HaproxyVersion {
 
     HaproxyVersion(String number) {
         this.number = number;
+    }
+
+    static EnumSet<HaproxyVersion> chosen() {
+        EnumSet<HaproxyVersion> usual = EnumSet.of(V2_6, V3_2);
+        return Boolean.getBoolean("outrider.haproxy.others") ? EnumSet.complementOf(usual) : usual;
     }
 
     /** Returns the executable. If it is missing, the test is skipped; for 2.6 it fails. */

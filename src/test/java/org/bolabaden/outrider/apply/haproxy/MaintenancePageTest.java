@@ -12,8 +12,6 @@ import org.bolabaden.outrider.endtoend.rig.WebServer;
 import org.bolabaden.outrider.health.drain.MaintenancePageSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A node without other nodes has no listener for the hop. Its HAProxy still gives the page to Traefik, and to clients
@@ -21,8 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 class MaintenancePageTest {
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void onlyTheClosedSiteGetsThePage(HaproxyVersion version, @TempDir Path directory) throws Exception {
         int edge = Sidecar.freePort();
         int forTraefik = Sidecar.freePort();

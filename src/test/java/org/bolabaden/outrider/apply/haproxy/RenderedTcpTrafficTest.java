@@ -14,8 +14,6 @@ import org.bolabaden.outrider.apply.haproxy.sync.ReconcileMetricsListener;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Local first, and what happens when that one dies, through the built-in template for tcp services. */
 @Tag("slow")
@@ -23,8 +21,7 @@ class RenderedTcpTrafficTest {
     @RegisterExtension
     private final WebServers web = new WebServers();
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aPeerTakesOverFromAKilledLocalServerWithoutOutrider(HaproxyVersion version) throws Exception {
         int localPort = FreePorts.next();
         int tcpPort = FreePorts.next();
@@ -65,8 +62,7 @@ class RenderedTcpTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aProxyThatStartsFromTheFileServesThePrimaryAlone(HaproxyVersion version) throws Exception {
         int tcpPort = FreePorts.next();
         int readPort = FreePorts.next();
@@ -89,8 +85,7 @@ class RenderedTcpTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aServerAddedAtRunTimeStandsByAndTakesOver(HaproxyVersion version) throws Exception {
         int tcpPort = FreePorts.next();
         String one = """

@@ -27,8 +27,6 @@ import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the built-in templates make of a registry, asked by real clients. */
 @Tag("slow")
@@ -37,8 +35,7 @@ class RenderedTrafficTest {
     @RegisterExtension
     private final WebServers web = new WebServers();
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aHostLeadsToItsServiceAndAnUnknownOneNowhere(HaproxyVersion version) throws Exception {
         try (RenderedHaproxy haproxy =
                 web.haproxy(version, """
@@ -62,8 +59,7 @@ class RenderedTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aBackendIsToldWhomTheClientAskedForAndHow(HaproxyVersion version) throws Exception {
         try (RenderedHaproxy haproxy = web.haproxy(version, """
             http:
@@ -99,8 +95,7 @@ class RenderedTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aHostThatABackendCouldReadAsAProtectedOneIsRefused(HaproxyVersion version) throws Exception {
         try (RenderedHaproxy _ = web.haproxy(version, """
                 http:
@@ -122,8 +117,7 @@ class RenderedTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aForgedForwardedHostDoesNotPassBesideATrueOne(HaproxyVersion version) throws Exception {
         try (RenderedHaproxy _ = web.haproxy(version, """
                 http:
@@ -140,8 +134,7 @@ class RenderedTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void staticFilesAreCachedAndNothingElse(HaproxyVersion version) throws Exception {
         try (RenderedHaproxy haproxy = web.haproxy(version, """
             http:
@@ -166,8 +159,7 @@ class RenderedTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void plainHttpIsSentToHttpsWhereThereIsACertificate(HaproxyVersion version) throws Exception {
         int https = FreePorts.next();
         String settings = "http_bind: '127.0.0.1:%d', https_bind: '127.0.0.1:%d', certificate: %s"
@@ -200,8 +192,7 @@ class RenderedTrafficTest {
         return response;
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void anEdgeIsAskedByItsOwnNameAndOnlyWhenNothingElseServes(HaproxyVersion version) throws Exception {
         String services = """
             http:
@@ -235,8 +226,7 @@ class RenderedTrafficTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void eachOfSeveralEdgesIsAskedByItsOwnNameAndADeadOneCostsNoRequest(HaproxyVersion version) throws Exception {
         String peer = "127.0.0.2:" + web.peer.port();
         try (EchoServer third = new EchoServer("third", "127.0.0.3");
@@ -275,8 +265,7 @@ class RenderedTrafficTest {
         return responses;
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void theDirectHostReachesLocalServersAloneAndFollowsThePlan(HaproxyVersion version) throws Exception {
         String services = """
             http:

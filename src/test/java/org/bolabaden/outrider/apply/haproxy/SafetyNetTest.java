@@ -15,8 +15,6 @@ import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** HAProxy's own check in the built-in templates removes dead servers, but none that passes Outrider's check. */
 @Tag("slow")
@@ -27,8 +25,7 @@ class SafetyNetTest {
     @RegisterExtension
     private final WebServers web = new WebServers();
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aServerThatAnswersOverHttpStaysInWhateverItSaysFirst(HaproxyVersion version) throws Exception {
         String hints = "HTTP/1.1 103 Early Hints\r\nLink: </app.css>; rel=preload; as=style\r\n\r\n";
         String longHeaders = "X-Long: " + "x".repeat(7_000) + "\r\n";
@@ -52,8 +49,7 @@ class SafetyNetTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aCertificateThatNamesAnAddressAloneIsAccepted(HaproxyVersion version) throws Exception {
         int port = FreePorts.next();
         Path both = HaproxyFiles.certificate(web.directory, "nobody", "IP:127.0.0.1");
@@ -75,8 +71,7 @@ class SafetyNetTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aServerThatTakesConnectionsAndSaysNothingIsOut(HaproxyVersion version) throws Exception {
         try (TestingHttpServer mute = saying("");
                 RenderedHaproxy haproxy = web.haproxy(version, """

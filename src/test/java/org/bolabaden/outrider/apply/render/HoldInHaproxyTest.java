@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.sessions.HoldTable;
@@ -234,8 +235,7 @@ class HoldInHaproxyTest {
         assertThat(table.counts(HOLD).waited()).isEqualTo(SiteHold.MAX_WAITING);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void onlyAHaproxyWithPauseHasTheTable(HaproxyVersion version) throws Exception {
         start(version);
 

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
@@ -30,8 +31,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The rendered hop in each HAProxy. The test asks as Traefik does, and each owner answers with the status that a header
@@ -80,8 +79,7 @@ class HopInHaproxyTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void onlyASafeRequestIsRepeatedAtTheCopyAfterAGatewayError(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
@@ -93,8 +91,7 @@ class HopInHaproxyTest {
         assertThat(statuses("GET", "500")).containsOnly("200", "500");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void theSourceIsTheAddressThatTraefikAppendedWhateverStandsBeforeIt(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
@@ -109,8 +106,7 @@ class HopInHaproxyTest {
         assertThat(ask(connect(), "GET", NODE, Map.of()).header("chain")).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void theHostEndsAtItsColonAsItDoesForTraefik(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
@@ -132,8 +128,7 @@ class HopInHaproxyTest {
         return all;
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aConnectionToAnOldWorkerLeadsWhereTheCurrentFileSays(HaproxyVersion version) throws Exception {
         HaproxyProcess haproxy = start(version, PORTS.get("alder"));
         Socket kept = connect();
@@ -152,8 +147,7 @@ class HopInHaproxyTest {
         assertThat(response.header("visitor")).isEqualTo(CLIENT);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aClientLeavesThisNodeOnlyByACookieAndReturnsIfThatCopyIsDead(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
 
@@ -173,8 +167,7 @@ class HopInHaproxyTest {
                 .contains("503");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aCrowdOfAThirdOfMaxconnLeavesAnEarlierClientTheConnection(HaproxyVersion version) throws Exception {
         start(version, PORTS.get("alder"));
         Socket early = connect();
@@ -189,8 +182,7 @@ class HopInHaproxyTest {
                 .isEqualTo(link);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aStreamedEventDoesNotWaitForMore(HaproxyVersion version) throws Exception {
         ServerSocket owner = closedLater(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
         owner.setSoTimeout(TIMEOUT_MILLIS);
@@ -216,8 +208,7 @@ class HopInHaproxyTest {
         assertThat(delays.get(10)).as("the kernel holds a piece for 200 ms").isLessThan(Duration.ofMillis(190));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void relaysAndWebSocketsLeadToTheNodeThatTraefikHasChosen(HaproxyVersion version) throws Exception {
         start(version, FreePorts.next());
         String request = "GET / HTTP/1.1\r\nHost: db\r\nConnection: close\r\n";

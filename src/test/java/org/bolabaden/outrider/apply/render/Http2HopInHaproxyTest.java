@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
@@ -29,8 +30,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The rendered hop to an owner that speaks HTTP/2 by TLS, in each HAProxy. The test asks as Traefik does, always for
@@ -93,8 +92,7 @@ class Http2HopInHaproxyTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aPausedDownloadHoldsUpNoOtherRequest(HaproxyVersion version) throws Exception {
         start(version);
 
@@ -110,8 +108,7 @@ class Http2HopInHaproxyTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aGrpcAnswerComesInChunksSoThatTrailersCanFollowAndItsConnectionIsKept(HaproxyVersion version)
             throws Exception {
         start(version);
@@ -124,8 +121,7 @@ class Http2HopInHaproxyTest {
         assertThat(ask(client, Map.of()).header("Content-Length")).isEqualTo("5");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aGrpcStreamAndAWebSocketFlowInBothDirections(HaproxyVersion version) throws Exception {
         start(version);
         String grpc = "Content-Type: application/grpc\r\nTransfer-Encoding: chunked";
@@ -136,8 +132,7 @@ class Http2HopInHaproxyTest {
         assertDialogue("GET", upgrade, 101);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aPoolRepeatsARequestAfterAGatewayError(HaproxyVersion version) throws Exception {
         start(version);
         Socket client = connect();

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.cfg.BackendKeywords.Effect;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Holds the table against the keywords that each HAProxy says it has. */
 @Tag("slow")
@@ -17,8 +16,7 @@ class BackendKeywordsTest {
     // HAProxy lists these with another number of arguments than it reads: "source" takes one and then further keywords.
     private static final List<String> MISCOUNTED = List.of("source", "usesrc", "set-proxy-v2-tlv-fmt");
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void everyKeywordOfABackendIsClassed(HaproxyVersion version) throws Exception {
         List<List<String>> keywords = keywords(version).stream()
                 .filter(words -> !List.of("server", "listen").contains(words.getFirst()))
@@ -31,8 +29,7 @@ class BackendKeywordsTest {
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void everyKeywordOfAServerIsClassedWithItsValue(HaproxyVersion version) throws Exception {
         List<List<String>> keywords = keywords(version).stream()
                 .filter(words -> words.getFirst().equals("server"))

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.cfg.BackendSettings;
@@ -21,8 +22,6 @@ import org.bolabaden.outrider.config.registry.ActionChoices;
 import org.bolabaden.outrider.config.registry.BackendAction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each backend is loaded by a real HAProxy, so the policy gets what the socket really shows. */
 @Tag("slow")
@@ -112,8 +111,7 @@ class ActionPolicyTest {
         }));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aBackendAllowsWhatItsFileAndItsSocketShowToBeSafe(HaproxyVersion version) throws IOException {
         try (HaproxyProcess haproxy = start(version)) {
             ActualState actual = haproxy.read();

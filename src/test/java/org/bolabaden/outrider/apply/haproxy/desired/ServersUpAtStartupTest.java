@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -19,8 +20,6 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class ServersUpAtStartupTest {
@@ -28,8 +27,7 @@ class ServersUpAtStartupTest {
     private static final int UP = 2;
     private static final int DISABLED_IN_THE_FILE = 4;
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatIdleHaproxyHasReadyIsAdoptedAndNothingElse(HaproxyVersion version) {
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .backend(

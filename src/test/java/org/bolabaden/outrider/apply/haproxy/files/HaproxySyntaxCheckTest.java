@@ -8,14 +8,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.check.CandidateOutput;
 import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class HaproxySyntaxCheckTest {
@@ -25,8 +24,7 @@ class HaproxySyntaxCheckTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void filesThatReferToEachOtherAreJudgedTogether(HaproxyVersion version) {
         Candidates candidates = new Candidates(directory);
         CandidateOutput in = candidates.builtin("in.cfg", GOOD);
@@ -40,8 +38,7 @@ class HaproxySyntaxCheckTest {
                 .doesNotContain("candidate", "\n", "ALERT");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aFaultIsToldWithItsPlaceInTheOutput(HaproxyVersion version) {
         CandidateOutput bad = new Candidates(directory)
                 .builtin("bad.cfg", DEFAULTS + "backend a\n  bogus\n  server x 1.2.3.4:99999\n");

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -33,8 +34,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
@@ -55,8 +54,7 @@ class HaproxyReloadTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aReloadIsLiveOnceTheNewWorkerFollowsThePlan(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
         driven.apply(Plans.service(REDIS).ready("a", 1, 33).maint("b", 2).plan(1));
@@ -73,8 +71,7 @@ class HaproxyReloadTest {
         assertThat(told).containsExactly(outcome);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aFileThatHaproxyRefusesFailsTheReloadAndTheNextGoodOneSucceeds(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1");
         driven.apply(Plans.service(REDIS).ready("a", 1).plan(1));
@@ -97,8 +94,7 @@ class HaproxyReloadTest {
         assertThat(throughMaster().reload(template())).isInstanceOf(Outcome.Live.class);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void anAddressThatCannotBeBoundFailsTheReload(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1");
         long before = haproxy.read().worker().pid();
@@ -113,8 +109,7 @@ class HaproxyReloadTest {
         assertThat(haproxy.read().worker().pid()).isEqualTo(before);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatChangesDuringAReloadIsInTheNewWorker(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
         int sequence = 1;
@@ -139,8 +134,7 @@ class HaproxyReloadTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aCommandReloadsWhereThereIsNoMasterSocket(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1");
         driven.apply(Plans.service(REDIS).maint("a", 1).plan(1));
@@ -191,8 +185,7 @@ class HaproxyReloadTest {
         assertThat(reload.reload(template("true"))).asString().contains("no new worker within 6.0 s");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aCommandThatReloadsAndThenFailsHasReloaded(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1");
         driven.apply(Plans.service(REDIS).maint("a", 1).plan(1));
@@ -244,8 +237,7 @@ class HaproxyReloadTest {
         Files.delete(mark);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatAFileDefinesAndTheWorkerLacksIsNamed(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1");
         driven.apply(Plans.service(REDIS).ready("a", 1).plan(1));
@@ -281,8 +273,7 @@ class HaproxyReloadTest {
                         Outcome.Idle.class, idle -> assertThat(idle.reason()).startsWith("no way to reload"));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aThousandServersAreReasserted(HaproxyVersion version) {
         String[] lines = new String[1_000];
         Plans plans = Plans.service(REDIS);
@@ -310,8 +301,7 @@ class HaproxyReloadTest {
                 .contains(249);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aHaproxyThatStartedWithTheFileBeforeIsReloadedOnceItAnswers(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1");
         HaproxyReload reload = new HaproxyReload(

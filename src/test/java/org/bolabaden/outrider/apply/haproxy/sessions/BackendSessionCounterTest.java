@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -21,8 +22,6 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class BackendSessionCounterTest {
@@ -32,8 +31,7 @@ class BackendSessionCounterTest {
         return new BackendId(new ServiceName(SITE), new Endpoint(host, port));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void sessionsAreCountedInTheWorkerThatAReloadLeftBehindToo(HaproxyVersion version) throws Exception {
         try (TcpServer server = TcpServer.echo();
                 DrivenHaproxy driven = new DrivenHaproxy(HaproxyProcess.of(version)

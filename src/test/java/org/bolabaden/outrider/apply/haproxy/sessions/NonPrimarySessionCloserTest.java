@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -39,8 +40,7 @@ class NonPrimarySessionCloserTest {
 
     private SwitchedHaproxy switched;
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void establishedSessionsEndWithTheSwitchAndThoseOfOthersStay(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         TcpServer b = open.add(TcpServer.echo());
@@ -96,8 +96,7 @@ class NonPrimarySessionCloserTest {
         eventually(() -> assertThat(client.ended()).isTrue());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void sessionsInOldWorkersEndAndThoseOfOthersInThemStay(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         TcpServer b = open.add(TcpServer.echo());
@@ -126,8 +125,7 @@ class NonPrimarySessionCloserTest {
         assertThat(client("in").answered("after")).isTrue();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void clientsThatHungUpOnAFrozenPrimaryDoNotHoldUpTheReport(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.frozen());
         drive(start(version, a, open.add(TcpServer.echo())));
@@ -141,8 +139,7 @@ class NonPrimarySessionCloserTest {
         eventually(() -> assertThat(switched.told).containsExactly(REDIS + ": a:1 to b:2", REDIS + ": cut a:1 1+0"));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void manySessionsInAnOldWorkerAreCut(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         drive(start(version, a, open.add(TcpServer.echo())));
@@ -164,8 +161,7 @@ class NonPrimarySessionCloserTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aSessionThatIsConnectingAtTheSwitchGetsNothingThrough(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.stuck());
         TcpServer b = open.add(TcpServer.echo());
@@ -183,8 +179,7 @@ class NonPrimarySessionCloserTest {
         assertThat(a.received()).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aSessionThatIsConnectingInAnOldWorkerGetsNothingThroughWithAbortonclose(HaproxyVersion version)
             throws Exception {
         TcpServer a = open.add(TcpServer.stuck());
@@ -207,8 +202,7 @@ class NonPrimarySessionCloserTest {
                 .untilAsserted(() -> assertThat(a.received()).isEmpty());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aSwitchWithNothingToCutIsToldTooAndThenNothingIsCutAgain(HaproxyVersion version) throws Exception {
         drive(start(version, open.add(TcpServer.echo()), open.add(TcpServer.echo())));
         switched.apply(offered("a", 1));
@@ -229,8 +223,7 @@ class NonPrimarySessionCloserTest {
         assertThat(switched.told).hasSize(2);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatAReloadLeftBehindWhileNobodyLookedIsCut(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         HaproxyProcess haproxy = start(version, a, open.add(TcpServer.echo()));
@@ -250,8 +243,7 @@ class NonPrimarySessionCloserTest {
         assertThat(other.answered("y")).isTrue();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aSessionThatACutHasMissedIsCutWhenItIsSeen(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         HaproxyProcess haproxy = start(version, a, open.add(TcpServer.echo()));
@@ -268,8 +260,7 @@ class NonPrimarySessionCloserTest {
         eventually(() -> assertThat(switched.told).containsExactly(REDIS + ": cut a:1 1+0"));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aReloadInTheMomentOfTheSwitchLeavesNobodyBehind(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         drive(start(version, a, open.add(TcpServer.echo())));
@@ -318,8 +309,7 @@ class NonPrimarySessionCloserTest {
                 .contains("which cannot be reached without haproxy.master_socket");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void theReadyOneServesThoughItIsABackupAndItsCheckHasNotPassed(HaproxyVersion version) throws Exception {
         TcpServer a = open.add(TcpServer.echo());
         TcpServer b = open.add(TcpServer.echo());

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.TcpClient;
@@ -20,8 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Old workers of a HAProxy whose master socket is not configured. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,8 +47,7 @@ class OldWorkerSessionCloserTest {
         return closer.fault();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void withoutAMasterSocketTheyAreAFaultUntilTheyEnd(HaproxyVersion version) throws Exception {
         try (TcpServer server = TcpServer.echo();
                 HaproxyProcess haproxy = start(version, server)) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.TcpClient;
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What becomes of sessions in the old workers of a real HAProxy. The test gives the time. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -38,8 +37,7 @@ class OldWorkerSessionLimitEnforcerTest {
     private OldWorkerSessionLimitEnforcer sweep;
     private long now;
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void onlyTheOldestWorkersBeyondTheLimitLoseTheirSessions(HaproxyVersion version) throws Exception {
         start(version);
         List<TcpClient> clients = new ArrayList<>();

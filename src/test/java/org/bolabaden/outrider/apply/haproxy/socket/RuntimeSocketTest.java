@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeApiCommand.AddServer;
@@ -36,7 +37,6 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
@@ -46,8 +46,7 @@ class RuntimeSocketTest {
     private static final ServerRef NOBODY = new ServerRef("pool", "nobody");
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("::1");
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void everyCommandIsUnderstoodAndEveryReplyBelongsToItsCommand(HaproxyVersion version) throws Exception {
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .backend("pool", "server a:1 127.0.0.1:1 check inter 10s")

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket.SocketExchange;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class StateTableReaderTest {
@@ -29,8 +29,7 @@ class StateTableReaderTest {
         });
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void thePiecesAreTheWholeTable(HaproxyVersion version) throws IOException {
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .masterWorker()

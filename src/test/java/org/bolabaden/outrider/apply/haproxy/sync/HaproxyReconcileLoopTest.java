@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -43,8 +44,7 @@ class HaproxyReconcileLoopTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void serversTakeTheStateAndWeightOfThePlan(HaproxyVersion version) {
         start(version, "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2", "server c:3 127.0.0.1:3 disabled");
 
@@ -71,8 +71,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names()).containsExactly("haproxy_up");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aMissingServerIsAddedAndOneThatTheRegistryDroppedIsDeleted(HaproxyVersion version) {
         start(version, "default-server check", "server a:1 127.0.0.1:1", "server by-hand 127.0.0.1:99");
 
@@ -96,8 +95,7 @@ class HaproxyReconcileLoopTest {
         assertThat(haproxy.server(REDIS, "by-hand").admin()).isEqualTo(Admin.READY);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatIsChangedByHandIsPutRightAndCounted(HaproxyVersion version) {
         start(version, "server a:1 127.0.0.1:1 weight 100", "server b:2 127.0.0.1:2 weight 100");
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
@@ -120,8 +118,7 @@ class HaproxyReconcileLoopTest {
                 .returns(Optional.of("a:1"), Event::backend);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aRestartedProxyIsBroughtBackToThePlan(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
@@ -136,8 +133,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names().stream().filter("haproxy_down"::equals)).hasSize(1);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aReloadUnlearnsNothing(HaproxyVersion version) throws Exception {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()
@@ -169,8 +165,7 @@ class HaproxyReconcileLoopTest {
         assertThat(driven.drifts).hasValue(0);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aStaticAlgorithmTakesTheWholeWeightOrNone(HaproxyVersion version) {
         start(version, "balance source", "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50");
 
@@ -185,8 +180,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names()).filteredOn("server_not_added"::equals).hasSize(1);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aCheckOfHaproxyThatDisagreesIsOverruledOnceAndReported(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()
@@ -203,8 +197,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names().stream().filter("haproxy_check_disagrees"::equals)).hasSize(1);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void anAddedServerIsReachedAsItsNeighboursAre(HaproxyVersion version) throws Exception {
         try (TcpServer mail = TcpServer.echo()) {
             haproxy = HaproxyProcess.of(version)
@@ -349,8 +342,7 @@ class HaproxyReconcileLoopTest {
                 .startsWith("HAProxy's runtime socket " + haproxy.socket() + ": "));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aPlanThatWasMadeBeforeHaproxyWasFirstSeenIsNotAppliedWhenItIsOutdatedByThat(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()

@@ -5,6 +5,7 @@ import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually
 
 import java.io.IOException;
 import java.time.Duration;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A server with an open session leaves the registry, in a real HAProxy that cuts sessions as the built-in templates
@@ -75,8 +74,7 @@ class RemovedServerDrainTrackerTest {
         eventually(() -> assertThat(haproxy.read().servers()).containsOnlyKeys(new ServerRef(POOL, name(staying))));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void itGetsNoNewSessionAndIsDeletedWhenItsLastOneHasEnded(HaproxyVersion version) throws IOException {
         removeUnderASession(version);
         leaving.stopListening();

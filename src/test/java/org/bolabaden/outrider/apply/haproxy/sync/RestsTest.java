@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
@@ -58,8 +59,7 @@ class RestsTest {
         return pool.haproxy.server("pool", "one");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void itTakesClientsForItsShareOfTheTime(HaproxyVersion version) throws IOException {
         start(version, SELDOM);
         int open = 0;

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.desired.BackendServerLines;
@@ -20,8 +21,6 @@ import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The built-in template gives some servers another line at a start of HAProxy than at a reload. */
 @Tag("slow")
@@ -61,8 +60,7 @@ class ServersAtStartTest {
                 + text.substring(text.indexOf("backend db from"));
     }
 
-    @ParameterizedTest
-    @EnumSource(HaproxyVersion.class)
+    @EachHaproxy
     void aHaproxyThatStartsLooksTheNameUpAndOneThatReloadsTakesTheAddress(HaproxyVersion version) throws Exception {
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
                 .masterWorker()
@@ -82,8 +80,7 @@ class ServersAtStartTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(HaproxyVersion.class)
+    @EachHaproxy
     void aSingleCopyGetsNoClientAfterAStartUntilOutriderEndsTheWaitOrReloads(HaproxyVersion version) throws Exception {
         int port = FreePorts.next();
         try (HaproxyProcess haproxy = HaproxyProcess.of(version)
@@ -111,8 +108,7 @@ class ServersAtStartTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(HaproxyVersion.class)
+    @EachHaproxy
     void aSingleSiteWaitsLikeAPortAndNeedsNoOutriderToLetItsServerIn(HaproxyVersion version) throws Exception {
         int port = FreePorts.next();
         String text = new Renderer().render("builtin:haproxy-http", TestModels.site(singleCopyAt(port), "db"));

@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -24,8 +25,6 @@ import org.bolabaden.outrider.support.http.PlainHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a client gets, as HAProxy tells it. */
 @Tag("slow")
@@ -42,8 +41,7 @@ class ServersInRotationTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whomItsOwnCheckHoldsDownIsOutWithWhatThatCheckSaid(HaproxyVersion version) {
         run(version, "server a:1 127.0.0.1:1 check inter 50ms fall 1", "server b:2 127.0.0.1:2");
 
@@ -58,8 +56,7 @@ class ServersInRotationTest {
         assertThat(out(TWO, 1)).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whomAnOperatorTookOutIsOutAndTheLastOneTakesTheServiceWithIt(HaproxyVersion version) {
         run(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
         assertThat(serving(TWO)).containsExactly("a:1", "b:2");
@@ -74,8 +71,7 @@ class ServersInRotationTest {
         assertThat(out(wanted, 0)).as("the plan has it so").isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void backupsServeWhenNobodyElseIsLeft(HaproxyVersion version) {
         String[] servers = {
             "server x:9 127.0.0.1:9", "server a:1 127.0.0.1:1 backup", "server b:2 127.0.0.1:2 backup weight 100"

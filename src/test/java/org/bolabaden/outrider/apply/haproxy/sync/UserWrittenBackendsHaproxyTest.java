@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -15,8 +16,6 @@ import org.bolabaden.outrider.config.registry.BackendAction;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Beside a backend that the user wrote himself, whose check asks another port who the primary is: it is open on the one
@@ -61,8 +60,7 @@ class UserWrittenBackendsHaproxyTest {
         return driven.haproxy.server(DATABASE, name);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whoIsDownByHaproxysOwnCheckStaysDownAndWhatToWriteIsSaidOnce(HaproxyVersion version) throws IOException {
         start(version);
 
@@ -85,8 +83,7 @@ class UserWrittenBackendsHaproxyTest {
                 .satisfies(event -> assertThat(event.reason().orElseThrow()).contains("check: {type: http, port: 1}"));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whoIsDeadByOurChecksGoesAndComesBackWhenHaproxysCheckHasPassed(HaproxyVersion version) throws IOException {
         start(version);
 
@@ -109,8 +106,7 @@ class UserWrittenBackendsHaproxyTest {
         assertThat(server("two").operational()).isEqualTo(DOWN);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatAnOperatorHasInMaintenanceStaysThere(HaproxyVersion version) throws IOException {
         start(version, "set server database/standby state maint");
 
@@ -119,8 +115,7 @@ class UserWrittenBackendsHaproxyTest {
         assertThat(server("standby").admin()).isEqualTo(Admin.MAINT);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whoWasDeadWhenWeStoppedComesBackByHaproxysCheck(HaproxyVersion version) throws IOException {
         start(version);
         driven.apply(database().maint("127.0.0.1", 11).ready("127.0.0.1", 13).plan());
@@ -131,8 +126,7 @@ class UserWrittenBackendsHaproxyTest {
         eventually(() -> assertThat(server("one").serving()).isTrue());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void theOnlyOneThatHaproxyHasUpGoesByAnOperatorsForceAlone(HaproxyVersion version) throws IOException {
         start(version, "set server database/standby state maint");
 

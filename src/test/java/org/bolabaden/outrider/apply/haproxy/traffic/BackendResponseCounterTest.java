@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -43,8 +44,7 @@ class BackendResponseCounterTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aRetriedRequestIsNoHang(HaproxyVersion version) throws IOException {
         startWithOwnServer(
                 version, "http-request return status 404", "retry-on 404", "retries 2", "option redispatch 1");
@@ -54,8 +54,7 @@ class BackendResponseCounterTest {
         assertCounts(5, 0, 0, 0);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void earlyHintsDoNotHideFailures(HaproxyVersion version) throws IOException {
         startWithOwnServer(version, "http-request early-hint Link </a.css>\nhttp-request return status 500");
 
@@ -80,8 +79,7 @@ class BackendResponseCounterTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void anUpgradedConnectionIsAnswered(HaproxyVersion version) throws IOException {
         String upgrade = "Connection: upgrade\r\nUpgrade: chat";
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {

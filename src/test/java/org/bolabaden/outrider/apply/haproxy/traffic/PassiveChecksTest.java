@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.EchoServer;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
@@ -33,8 +34,6 @@ import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.Opened;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
 class PassiveChecksTest {
@@ -47,8 +46,7 @@ class PassiveChecksTest {
 
     private HaproxyProcess haproxy;
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void requestsThatHangAreNoticedBeforeAnyTimeout(HaproxyVersion version) throws IOException {
         ServerSocket silent = open.add(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         watch(version, silent.getLocalPort());
@@ -61,8 +59,7 @@ class PassiveChecksTest {
         });
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void onlyOnTheHopAnAnswerOf502ToAPostCountsAsAnError(HaproxyVersion version) throws Exception {
         String hop = HopBackendNames.ofPool(new ServiceName("shop"), EntryPointScheme.HTTPS);
         int owner = FreePorts.next();
@@ -88,8 +85,7 @@ class PassiveChecksTest {
         assertThat(counters().get(WEB + "/owner").responseErrors()).isZero();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
         EchoServer echo = open.add(new EchoServer("echo"));
         String[] quiet = IntStream.rangeClosed(0, CombinedPoll.FEW_SERVERS)

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.EchoServer;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
@@ -39,8 +40,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
@@ -106,8 +105,7 @@ class TrafficMetricsTest {
         return "server 127.0.0.1:" + port + " 127.0.0.1:" + port;
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void requestsErrorsAndTimesAreThoseOfHaproxy(HaproxyVersion version) throws IOException {
         int echo = open.add(new EchoServer("echo")).port();
         drive(
