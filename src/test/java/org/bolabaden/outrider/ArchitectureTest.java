@@ -13,8 +13,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,9 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("untimed")
 class ArchitectureTest {
     private static final String ROOT = "org.bolabaden.outrider.";
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("org.bolabaden.outrider");
+    private static final JavaClasses CLASSES = ProductClasses.ALL;
 
     /**
      * The groups of the picture, each of which imports only those before it. So the health checks do not know the plan,

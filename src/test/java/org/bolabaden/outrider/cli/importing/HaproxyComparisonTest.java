@@ -35,6 +35,7 @@ class HaproxyComparisonTest {
     }
 
     @Test
+    @Tag("long")
     void generatedFilesAnswerAsTheirOriginals() throws Exception {
         int count = Integer.getInteger(Judgements.SETUPS, 5);
         Judgements judgements = new Judgements();

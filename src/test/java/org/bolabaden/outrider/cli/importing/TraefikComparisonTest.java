@@ -27,6 +27,7 @@ class TraefikComparisonTest {
     Path directory;
 
     @Test
+    @Tag("long")
     void generatedSetUps() throws Exception {
         int count = Integer.getInteger(Judgements.SETUPS, FEW);
         Judgements judgements = new Judgements();

@@ -68,6 +68,7 @@ class StalledFailoverDiagnosisTest {
     }
 
     @Test
+    @Tag("long")
     void aReplicaThatLostItsLinkLongAgoIsNotFit() {
         start(RedisFleet.in(directory).replicas(1).downAfter(Duration.ofSeconds(30)));
         RedisProcess replica = fleet.redis().get(1);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Drawn farms, each once with the controller and once without it. {@code -Doutrider.farms} draws more, from
  * {@code -Doutrider.farms.seed} on.
  */
+@Tag("untimed")
 class DrawnFarmsTest {
     private static final long FIRST = Long.getLong("outrider.farms.seed", 0);
     private static final List<Result> RESULTS = LongStream.range(
@@ -55,6 +57,7 @@ class DrawnFarmsTest {
      * usual load.
      */
     @Test
+    @Tag("long")
     void serversWithLimitsRefuseHardlyMoreThanWithoutAdjustment() {
         double[] added = RESULTS.stream()
                 .filter(result ->

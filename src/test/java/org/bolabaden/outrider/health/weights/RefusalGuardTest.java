@@ -10,12 +10,14 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.health.weights.Refusals.Limit;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three servers get 90 requests a second for ten minutes. The first is slow or fails from second 30 on. */
+@Tag("untimed")
 class RefusalGuardTest {
     private static final int END = 600;
     private static final Farm SLOW = farm(5, 0);

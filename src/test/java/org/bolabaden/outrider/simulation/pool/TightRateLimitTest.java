@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.plan.ServerStateRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * missing or broken at all servers, which hides the refusals at first. The refusals of one try are unavoidable, but
  * none may follow it.
  */
+@Tag("untimed")
 class TightRateLimitTest {
     private static final double RATE = 12;
     private static final int SEEDS = 11;

@@ -408,6 +408,7 @@ class CertificateOrderingStageTest {
     }
 
     @Test
+    @Tag("long")
     void aRightNameDoesNotWaitForAWildcardWhoseRecordNeverShows() throws Exception {
         pebble.start();
         NamedServer inner = started.add(new NamedServer(directory.resolve("inner")));
@@ -498,6 +499,7 @@ class CertificateOrderingStageTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusalHoldsBackThePeerAndOutlivesARestart() throws Exception {
         pebble.start();
         OrderingNode alder = node("alder", httpPort, "nowhere.example.org", "").start();

@@ -116,6 +116,7 @@ class OtherCasTest {
     }
 
     @Test
+    @Tag("long")
     void aSlowOrderThatFailsInTheEndMakesRoomForANewOne() throws Exception {
         restartWhileTheCaIsProcessing();
         front.completedAs = Optional.of("invalid");
