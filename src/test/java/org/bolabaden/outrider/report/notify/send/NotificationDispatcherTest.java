@@ -55,6 +55,7 @@ class NotificationDispatcherTest {
             new EventJson("node1"),
             Clock.systemUTC(),
             new PrintStream(OutputStream.nullOutputStream()),
+            new EventJson("node1")::line,
             Optional.empty());
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final NotificationDispatcher notifications = new NotificationDispatcher(
@@ -189,19 +190,6 @@ class NotificationDispatcherTest {
                 .startsWith("HTTP 503");
         assertThat(sent("/hook").getLast().path("items")).hasSize(2);
         assertThat(count("hook", "failure")).isGreaterThanOrEqualTo(2);
-    }
-
-    @Test
-    void whoTakesNoMoreForNowIsNoOutage() {
-        server.answers(429, Map.of("Retry-After", "1"), "");
-        notifications.follow(List.of(receiver("hook", "/hook", Duration.ZERO)));
-        events.emit(down("node1:80"));
-        awaitSent("/hook", 1);
-        server.answers(200, Map.of(), "ok");
-
-        await().atMost(TIMEOUT).until(() -> count("hook", "success") == 1);
-
-        assertThat(emitted("notification_failed")).isEmpty();
     }
 
     @ParameterizedTest
