@@ -25,6 +25,7 @@ ROUND = 20
 PATTERN_KIND, COPY_KIND, PLAIN_KINDS = 14, 13, (15, 16, 17)
 # These kinds have no volume, but for the first container in sixty. A copy and its twin are among them.
 STATELESS_KINDS = (0, 5, 7, COPY_KIND - 1, COPY_KIND, 18, 19)
+POOL = {"outrider.copies": "pool"}
 
 Labels = dict[str, str]
 
@@ -58,7 +59,9 @@ def _labels(number: int) -> Labels:
             port = {f"traefik.tcp.services.{name}.loadbalancer.server.port": str(CONTAINER_PORT)}
             return {f"traefik.tcp.routers.{name}.{key}": value for key, value in router.items()} | port
         case kind if kind == COPY_KIND:
-            return site(neighbour)
+            return site(neighbour) | POOL
+        case kind if kind == COPY_KIND - 1:
+            return site(name) | POOL
         case _ if number in _patterns(number + 1):
             return site(name, "HostRegexp(`^.+[.]" + f"{name}.{DOMAIN}".replace(".", "[.]") + "$`)", priority=10)
         case _:

@@ -85,7 +85,7 @@ public final class Labels {
 
     /**
      * Docker gives a container one address, so each service becomes a container, with its routers and with all
-     * middlewares.
+     * middlewares. Copies are a pool unless the set-up says otherwise, as they are behind one Traefik.
      */
     private void addContainers(String protocol, JsonNode sections) {
         Map<String, ObjectNode> byService = new TreeMap<>();
@@ -95,7 +95,7 @@ public final class Labels {
                         .set(name, router));
         byService.forEach((service, routers) -> {
             String name = routers.fieldNames().next();
-            Map<String, String> labels = new TreeMap<>(Map.of("traefik.enable", "true"));
+            Map<String, String> labels = new TreeMap<>(Map.of("traefik.enable", "true", "outrider.copies", "pool"));
             flatten("outrider", sections.path("outrider"), labels);
             flatten("traefik." + protocol + ".routers", routers, labels);
             flatten("traefik." + protocol + ".middlewares", sections.path("middlewares"), labels);

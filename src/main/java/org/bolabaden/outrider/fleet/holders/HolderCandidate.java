@@ -7,6 +7,7 @@ import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.ownership.RouteClaim;
+import org.bolabaden.outrider.fleet.traefik.model.LabelConfigParser;
 
 /**
  * A claim, with what is known of the container behind it.
@@ -88,6 +89,16 @@ public record HolderCandidate(
                 && at.kind() == ClaimedPlace.Kind.ROUTE
                 && claim.host().text().equals(at.host())
                 && isOf(other.application());
+    }
+
+    /**
+     * Returns true if this container competes with one that has no label. Up to 0.8.0, a node said nothing of a container
+     * that had neither a label nor a mount.
+     */
+    boolean isRivalOf(HolderCandidate unlabelled) {
+        return isOf(unlabelled.id.application())
+                || (!copyPolicy().isSaid() && claim.requester().name().endsWith("@" + LabelConfigParser.PROVIDER))
+                || copyPolicy().isSingle();
     }
 
     boolean beganAfter(HolderCandidate old) {

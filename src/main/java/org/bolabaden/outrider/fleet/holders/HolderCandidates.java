@@ -121,9 +121,9 @@ public record HolderCandidates(
     }
 
     /**
-     * Returns who holds a place that has no record: the oldest container that says {@code single}, or else the oldest
-     * copy of a site of which one copy has no label. Otherwise it is the oldest container, or one that was started after
-     * that one's application had ended.
+     * Returns who holds a place that has no record: the oldest container that says {@code single}. Otherwise it is a copy
+     * of the oldest application, or one that was started after that application had ended. Copies that have shared their
+     * clients so far leave the place to one that runs.
      */
     Optional<HolderCandidate> first(ClaimedPlace place) {
         List<HolderCandidate> existing =
@@ -131,25 +131,25 @@ public record HolderCandidates(
         if (existing.isEmpty()) {
             return Optional.empty();
         }
-        HolderCandidate oldest = at(place).findFirst().orElseThrow();
-        List<HolderCandidate> copies = at(place)
-                .filter(candidate -> candidate.isOf(oldest.id().application()))
-                .toList();
         List<HolderCandidate> unlabelled = existing.stream()
                 .filter(one -> !place.isPort() && one.copyPolicy() == CopyPolicy.ONE_PROJECT)
                 .toList();
+        List<HolderCandidate> rivals = at(place)
+                .filter(candidate -> unlabelled.isEmpty()
+                        || (candidate.exists() && unlabelled.stream().anyMatch(candidate::isRivalOf)))
+                .toList();
+        List<HolderCandidate> copies = rivals.stream()
+                .filter(candidate -> candidate.isOf(rivals.getFirst().id().application()))
+                .toList();
         return Stream.of(
                         existing.stream().filter(candidate -> candidate.copyPolicy() == CopyPolicy.SINGLE),
-                        existing.stream()
-                                .filter(candidate -> candidate.lives() || unlabelled.contains(candidate))
-                                .filter(candidate -> unlabelled.stream()
-                                        .anyMatch(other ->
-                                                candidate.isOf(other.id().application()))),
-                        existing.stream()
+                        copies.stream()
+                                .filter(copy -> unlabelled.contains(copy) || (!unlabelled.isEmpty() && copy.lives())),
+                        rivals.stream()
                                 .filter(candidate ->
                                         candidate.lives() && copies.stream().allMatch(candidate::beganAfter)),
                         copies.stream().filter(HolderCandidate::exists),
-                        Stream.of(oldest))
+                        copies.stream())
                 .flatMap(some -> some)
                 .findFirst();
     }

@@ -20,7 +20,8 @@ public final class BusySites {
         for (FleetNode node : nodes) {
             Stream<String> usual = Stream.of(
                     "@routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site),
-                    "@services.%s.loadbalancer.server.port=%d".formatted(site, serve(site, node, workers, page, page)));
+                    "@services.%s.loadbalancer.server.port=%d".formatted(site, serve(site, node, workers, page, page)),
+                    "outrider.copies=pool");
             node.docker()
                     .run(
                             site,
@@ -37,7 +38,7 @@ public final class BusySites {
     public void runAtAPort(String site, List<FleetNode> nodes, int workers, Duration page) {
         for (FleetNode node : nodes) {
             String label = site + ".example.org:" + serve(site, node, workers, page, Duration.ZERO);
-            node.docker().run(Container.inHostNetwork(site, Map.of("outrider.http", label)));
+            node.docker().run(Container.inHostNetwork(site, Map.of("outrider.http", label, "outrider.copies", "pool")));
         }
     }
 

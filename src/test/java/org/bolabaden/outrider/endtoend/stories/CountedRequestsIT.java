@@ -94,8 +94,8 @@ class CountedRequestsIT {
         other.serveContainers(9403);
         owner.docker().run("wiki", rule("wiki"), "traefik.http.services.wiki.loadbalancer.server.port=9401");
         owner.docker().run("faulty", rule("faulty"), "traefik.http.services.faulty.loadbalancer.server.port=9402");
-        List.of("news", "shop", "docs").forEach(site -> owner.docker().run(site, rule(site)));
-        other.docker().run("shop", rule("shop"));
+        List.of("news", "shop", "docs").forEach(site -> owner.docker().run(site, rule(site), "outrider.copies=pool"));
+        other.docker().run("shop", rule("shop"), "outrider.copies=pool");
         other.docker().run(Container.inHostNetwork("pad", Map.of("outrider.http", host("pad") + ":9403")));
         // Nothing listens at 9404, so that checks fail.
         addToRegistry("""

@@ -52,6 +52,7 @@ class HealthyCopyIT {
                     .run(
                             "pad",
                             GoneSitesIT.rule("pad"),
+                            "outrider.copies=pool",
                             "com.docker.compose.service=web",
                             "com.docker.compose.project=pad-" + node.name());
         }
@@ -75,7 +76,9 @@ class HealthyCopyIT {
 
     private static void run(FleetNode node, String container, String site, int port, String... more) {
         Stream<String> usual = Stream.of(
-                GoneSitesIT.rule(site), "traefik.http.services.%s.loadbalancer.server.port=%d".formatted(site, port));
+                GoneSitesIT.rule(site),
+                "outrider.copies=pool",
+                "traefik.http.services.%s.loadbalancer.server.port=%d".formatted(site, port));
         node.docker().run(container, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
     }
 

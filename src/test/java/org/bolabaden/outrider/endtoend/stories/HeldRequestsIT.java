@@ -343,7 +343,7 @@ class HeldRequestsIT {
     }
 
     private void startWithACopyOnEachOfTwoNodes() throws IOException {
-        install(2);
+        install(2, "outrider.copies=pool");
         FleetNode birch = fleet.node(2);
         birch.serve(PORT, (_, _) -> HttpMessage.answer(200, Map.of(), ""));
         birch.docker().run("shop", labels.toArray(String[]::new));

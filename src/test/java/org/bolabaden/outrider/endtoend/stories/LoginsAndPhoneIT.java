@@ -100,6 +100,7 @@ class LoginsAndPhoneIT {
                 .run(
                         site,
                         GoneSitesIT.rule(site),
+                        "outrider.copies=pool",
                         "traefik.http.routers.%s.middlewares=%s".formatted(site, login),
                         "traefik.http.middlewares.%s.forwardauth.address=%s".formatted(login, address));
     }

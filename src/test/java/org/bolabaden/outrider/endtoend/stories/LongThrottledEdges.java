@@ -130,6 +130,9 @@ class LongThrottledEdges {
         List<String> labels = new ArrayList<>();
         labels.add("traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`) || Host(`%1$s.%2$s.example.org`)"
                 .formatted(name, node.name()));
+        if (number % 10 == 0) {
+            labels.add("outrider.copies=pool");
+        }
         if (number % 4 == 3) {
             labels.add("traefik.http.routers.%1$s.middlewares=%1$s".formatted(name));
             labels.add("traefik.http.middlewares.%s.forwardauth.address=%s".formatted(name, AuthServer.STRICT));

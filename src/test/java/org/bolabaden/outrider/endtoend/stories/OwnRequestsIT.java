@@ -67,7 +67,7 @@ class OwnRequestsIT {
                 "admin",
                 "traefik.http.routers.admin.middlewares=staff",
                 "traefik.http.middlewares.staff.basicauth.users=" + AuthServer.BASIC_USER);
-        run("office", "traefik.http.routers.office.tls.options=visitors@file");
+        run("office", "traefik.http.routers.office.tls.options=visitors@file", "outrider.copies=pool");
         run("hook", GoneSitesIT.rule("hook") + " && Path(`/deploy`)");
         run("shy", "outrider.check=off");
         run("api", "outrider.check=/health");
@@ -224,7 +224,8 @@ class OwnRequestsIT {
                 .run(
                         "desk",
                         "traefik.http.routers.desk.rule=Host(`office.example.org`) && PathPrefix(`/desk`)",
-                        "traefik.http.routers.desk.tls.options=visitors@file");
+                        "traefik.http.routers.desk.tls.options=visitors@file",
+                        "outrider.copies=pool");
 
         awaitCause("office", "trouble split_host");
     }

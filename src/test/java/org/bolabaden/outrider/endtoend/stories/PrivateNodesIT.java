@@ -85,12 +85,13 @@ class PrivateNodesIT {
                 .run(
                         "board",
                         rule("board", "Host(`board.example.org`)"),
+                        "outrider.copies=pool",
                         "traefik.http.routers.board.middlewares=staff",
                         "traefik.http.middlewares.staff.basicauth.users=" + AuthServer.BASIC_USER);
-        cedar.docker().run("board", rule("board", "Host(`board.example.org`)"));
+        cedar.docker().run("board", rule("board", "Host(`board.example.org`)"), "outrider.copies=pool");
         cedar.docker().run("shop", rule("shop", "Host(`shop.example.org`)"));
         for (FleetNode node : List.of(alder, cedar)) {
-            node.docker().run("wiki", rule("wiki", "Host(`wiki.example.org`)"));
+            node.docker().run("wiki", rule("wiki", "Host(`wiki.example.org`)"), "outrider.copies=pool");
         }
     }
 

@@ -166,15 +166,13 @@ class ServiceByNameIT {
 
     @Test
     @Order(5)
-    void aSecondCopyIsToldAsAPool() {
+    void aSecondCopyIsRefusedAndTold() {
         other.serveContainers(PUBLISHED);
         other.docker().run(labelled("db", 5432).publishedAt(PUBLISHED));
 
-        Reports.eventually(
-                () -> assertThat(other.outrider().get("/api/v1/events").body())
-                        .containsOnlyOnce("route_pooled")
-                        .contains("the copies on alder, birch share the traffic of db"));
-        assertThat(Reports.overview(other).toString()).contains("db is now load-balanced across nodes");
+        Reports.eventually(() -> assertThat(Reports.overview(other).toString())
+                .contains("a second copy of db on birch is denied traffic", "outrider.copies=pool"));
+        other.docker().remove("db");
     }
 
     @Test

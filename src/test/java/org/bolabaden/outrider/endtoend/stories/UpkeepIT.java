@@ -257,6 +257,7 @@ class UpkeepIT {
                         .run(
                                 "shop",
                                 "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
+                                "outrider.copies=pool",
                                 "traefik.http.services.shop.loadbalancer.server.port=9302"));
         ClientRequest shop = ClientRequest.of(Sites.url("shop"));
         Reports.eventually(() -> assertThat(alder.outrider()

@@ -106,7 +106,11 @@ class WildcardHostsIT {
     }
 
     private static void runApps(FleetNode node) {
-        node.docker().run("apps", "traefik.http.routers.apps.rule=HostRegexp(`^[a-z0-9-]+\\.apps\\.example\\.org$`)");
+        node.docker()
+                .run(
+                        "apps",
+                        "outrider.copies=pool",
+                        "traefik.http.routers.apps.rule=HostRegexp(`^[a-z0-9-]+\\.apps\\.example\\.org$`)");
     }
 
     /** Starts an application that knows only the name ann, behind Traefik's own wildcard. */

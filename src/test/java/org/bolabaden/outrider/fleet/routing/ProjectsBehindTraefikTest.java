@@ -10,14 +10,17 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.CopyPolicy;
 import org.bolabaden.outrider.fleet.discovery.routes.NodeRoute;
+import org.bolabaden.outrider.fleet.discovery.routes.NodeRoutes;
 import org.bolabaden.outrider.fleet.discovery.routes.RouteJson;
 import org.bolabaden.outrider.fleet.discovery.routes.TestRoutes;
 import org.bolabaden.outrider.fleet.docker.ListedContainer;
 import org.bolabaden.outrider.fleet.docker.RefusedContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holders.HolderAdmission;
+import org.bolabaden.outrider.fleet.holders.HolderReport;
 import org.bolabaden.outrider.fleet.ownership.ClaimedPlace;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingStateStore;
@@ -69,13 +72,17 @@ class ProjectsBehindTraefikTest {
     }
 
     private void decideWith(String router, String service, String rule) throws IOException {
-        traefik = Configs.api(
+        traefik = traefik(router, service, rule);
+        decision = node.lists(docker.toString()).reads(traefik).decides(now);
+    }
+
+    private static TraefikConfig traefik(String router, String service, String rule) {
+        return Configs.api(
                 "- {name: websecure, address: ':443', http: {tls: {}}}",
                 "- {name: %s, rule: '%s', entryPoints: [websecure], tls: {}, service: %s}"
                         .formatted(router, rule, service),
                 "[{name: %s, loadBalancer: {servers: [{url: 'http://172.18.0.2:80'}]}}]".formatted(service),
                 "[]");
-        decision = node.lists(docker.toString()).reads(traefik).decides(now);
     }
 
     /** Judges Docker's present list by the last decision. */
@@ -202,6 +209,32 @@ class ProjectsBehindTraefikTest {
         decideWith(router, service, RULE);
 
         assertThat(told()).isEqualTo(expected);
+    }
+
+    /** 0.8.0 says nothing of a container without a mount, and has no record of its name. */
+    @Test
+    void anOlderApplicationOnANodeOfTheLastReleaseKeepsItsNameThroughThatNodesUpgrade(@TempDir Path directory)
+            throws Exception {
+        DecidingNode peer = new DecidingNode(TestRoutes.OTHER, directory, now).lists("[]");
+        LocalRoutingReport upgraded = peer.reads(traefik("blog@docker", "blog@docker", RULE))
+                .decides(now)
+                .report();
+        NodeRoutes routes = upgraded.routes().orElseThrow();
+        node.hears(new LocalRoutingReport(
+                Optional.of(routes.withRoutes(List.of(routes.routes().getFirst().with(CopyPolicy.UNSAID)))),
+                List.of(),
+                upgraded.gone(),
+                HolderReport.EMPTY,
+                Optional.empty()));
+        decideWith("other@docker", "other@docker", "Host(`other.example.org`)");
+        now = now.plusSeconds(60);
+        up("shop", UNLABELLED);
+        decide();
+
+        node.hears(upgraded);
+        decide();
+
+        assertThat(served()).isEmpty();
     }
 
     /** The files are those of 0.8.0, whose holder had a volume and whose peer noted an empty one. */
