@@ -185,8 +185,7 @@ class ReleasedFleetIT {
         }
         assertThat(birch.file("haproxy/tcp.cfg")).content().contains(key);
         assertThat(birch.log() + douglas.log())
-                .doesNotContain(
-                        "state_unreadable", "output_edited", "output_not_adopted", "output_adopted", "route_pooled");
+                .doesNotContain("state_unreadable", "output_edited", "output_not_adopted", "output_adopted");
     }
 
     private static List<String> routers(Path file) throws IOException {

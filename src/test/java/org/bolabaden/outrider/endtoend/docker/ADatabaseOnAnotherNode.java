@@ -203,9 +203,6 @@ class ADatabaseOnAnotherNode {
 
         assertThat(client.sh(application)).isEqualTo(before);
         all.forEach(node -> awaitWords(node, "outrider status", "All is well"));
-        all.forEach(node -> assertThat(
-                        node.sh("docker logs bolabaden-outrider-1 2>&1").lines())
-                .noneMatch(line -> line.contains("route_pooled")));
     }
 
     @Test

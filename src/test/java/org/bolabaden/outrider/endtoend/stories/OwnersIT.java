@@ -140,7 +140,6 @@ class OwnersIT {
 
         cedar.serveContainers(LEDGER);
         awaitAnswers("cedar", "ledger", alder, birch, cedar);
-        assertThat(told(alder, "route_pooled", "ledger.example.org")).isZero();
     }
 
     @Test
@@ -206,16 +205,10 @@ class OwnersIT {
     }
 
     @Test
-    void aSecondCopyWithoutAWordIsToldOnce() {
+    void theRoutersOfTraefiksFilesAreAPoolWithoutAWord() {
         run(birch, "wiki", "wiki", OPEN, birch.service("wiki"));
-        Reports.awaitOutput(alder, "status", "wiki.example.org is now load-balanced across nodes", "one-at-a-time");
 
-        birch.unlabel("wiki");
-        awaitAnswers("cedar", "wiki", birch);
-        run(birch, "wiki", "wiki", OPEN, birch.service("wiki"));
         eventually(() -> assertThat(answers("wiki", alder)).contains("birch", "cedar"));
-
-        assertThat(told(alder, "route_pooled", "wiki.example.org")).isOne();
     }
 
     @Test

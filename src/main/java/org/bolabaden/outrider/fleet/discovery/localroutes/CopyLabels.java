@@ -33,7 +33,8 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Ma
 
     static CopyLabels of(TraefikConfig config, DiscoveryRules rules) {
         CopyLabels labels = new CopyLabels(new HashMap<>(), new HashMap<>(), new HashMap<>());
-        // A header also counts for the other routers with its service or its rule, such as the one for plain HTTP.
+        // A header also counts for the routers of its hosts with its service or its rule, such as the one for plain
+        // HTTP.
         Set<String> withHeader = new HashSet<>();
         boolean anySets = config.http().middlewares().values().stream()
                 .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
@@ -64,7 +65,8 @@ record CopyLabels(Map<String, CopyPolicy> policies, Map<String, String> kept, Ma
             }
         }
         Stream.concat(config.http().routers().values().stream(), config.tcp().routers().values().stream())
-                .filter(router -> !withHeader.contains(router.service()) && !withHeader.contains(router.ruleText()))
+                .filter(router -> !(withHeader.contains(router.service()) || withHeader.contains(router.ruleText()))
+                        || !labels.policies.keySet().containsAll(hosts(router, rules)))
                 .forEach(router -> labels.noteContainer(router, hosts(router, rules), rules.labelled()));
         rules.labelled().forEach((host, labelled) -> {
             labels.put(Set.of(host), labelled);

@@ -65,6 +65,14 @@ class CopyLabelsTest {
     }
 
     @Test
+    void theWordOfOneRouterDoesNotPoolAnotherHostOfItsContainer() {
+        assertThat(judge("single").shared())
+                .filteredOn(route -> route.host().text().equals("b.example.org"))
+                .extracting(NodeRoute::copyPolicy)
+                .containsExactly(CopyPolicy.ONE_PROJECT);
+    }
+
+    @Test
     void thisNodeOnlyKeepsTheHostLocalOnly() {
         Judged judged = judge("this-node-only");
 
