@@ -201,14 +201,25 @@ class ProjectsBehindTraefikTest {
     @CsvSource({
         "shop@file, shop@file, UNSAID",
         "shop@file, shop@docker, ONE_PROJECT",
-        "shop@docker, shop@file, ONE_PROJECT",
-        "shop@docker, noop@internal, UNSAID"
+        "shop@docker, shop@file, ONE_PROJECT"
     })
     void aRouterHasAHolderIfAContainerMayBeBehindIt(String router, String service, CopyPolicy expected)
             throws IOException {
         decideWith(router, service, RULE);
 
         assertThat(told()).isEqualTo(expected);
+    }
+
+    @Test
+    void aRedirectHasNoHolder() throws IOException {
+        decision = node.reads(Configs.api(
+                        "- {name: websecure, address: ':443', http: {tls: {}}}",
+                        "- {name: www@docker, rule: '%s', entryPoints: [websecure], tls: {}, service: noop@internal, middlewares: [moved]}".formatted(RULE),
+                        "[{name: noop@internal}]",
+                        "[{name: moved@docker, redirectRegex: {regex: '.*', replacement: 'https://example.org/'}}]"))
+                .decides(now);
+
+        assertThat(told()).isEqualTo(CopyPolicy.UNSAID);
     }
 
     /** 0.8.0 says nothing of a container without a mount, and has no record of its name. */
