@@ -1,48 +1,59 @@
 package org.bolabaden.outrider.endtoend.writes;
 
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.bolabaden.outrider.endtoend.rig.Container;
+import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.StreamApplication;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
 
 /** One container and its program, which listens only while the container runs. */
 final class Application {
     private final FleetNode node;
     private final Container container;
-    private final InetSocketAddress address;
+    private final List<InetSocketAddress> addresses;
+    private final String copy;
     private final Runnable onWrite;
+    private final List<WebServer> servers = new ArrayList<>();
     private String name;
-    private Optional<WebServer> server = Optional.empty();
 
-    /** Creates the container. */
-    Application(FleetNode node, Container container, InetSocketAddress address, Runnable onWrite) {
+    /** Creates the container. Its answers name that copy. */
+    Application(FleetNode node, Container container, List<InetSocketAddress> addresses, String copy, Runnable onWrite) {
         this.node = node;
         this.container = container;
-        this.address = address;
+        this.addresses = addresses;
+        this.copy = copy;
         this.onWrite = onWrite;
         name = container.name();
         node.docker().create(container);
     }
 
     boolean isRunning() {
-        return server.isPresent();
+        return !servers.isEmpty();
     }
 
     void start() {
         if (!isRunning()) {
-            server = Optional.of(node.serve(address, (request, _) -> answer(request)));
+            addresses.forEach(address -> servers.add(node.serve(address, this::answer)));
             node.docker().start(name);
         }
     }
 
-    private HttpMessage answer(HttpMessage request) {
+    private HttpMessage answer(HttpMessage request, Socket connection) {
+        if (request.path().equals("/" + EchoApplication.WEBSOCKET)) {
+            return new StreamApplication().answer(request, connection);
+        }
         if (request.method().equals("POST")) {
             onWrite.run();
         }
-        return HttpMessage.answer(200, Map.of(), "container=%s\nnode=%s\n".formatted(container.id(), node));
+        StringBuilder text = new StringBuilder("container=%s\ncopy=%s\n".formatted(container.id(), copy));
+        request.headers().forEach((header, value) -> text.append(header + "=" + value + "\n"));
+        return HttpMessage.answer(200, Map.of(), text.toString());
     }
 
     void stop() {
@@ -53,11 +64,11 @@ final class Application {
     }
 
     void exit(int code) {
-        server.ifPresent(running -> {
-            running.close();
+        if (isRunning()) {
+            servers.forEach(WebServer::close);
+            servers.clear();
             node.docker().exit(name, code);
-        });
-        server = Optional.empty();
+        }
     }
 
     void rename(String next) {

@@ -35,6 +35,10 @@ final class Copy {
         this.writes = writes;
     }
 
+    Project project() {
+        return project;
+    }
+
     FleetNode node() {
         return node;
     }
@@ -128,7 +132,6 @@ final class Copy {
 
     /** As {@code compose run}, which also starts the service's dependencies. */
     void startOneOff() {
-
         createWhatItNeeds();
         database.ifPresent(application -> call(application::start));
         oneOff = Optional.of(front("%s-%s-run-%d".formatted(folder, project, containersMade), true));
@@ -179,30 +182,33 @@ final class Copy {
     }
 
     private Application front(String name, boolean isOneOff) {
-        Container container = container(name, project.name(), project.labels(), isOneOff)
+        Container container = container(name, project.name(), project.labels(node), isOneOff)
                 .mounting(project.kind().mounts(folder).toArray(Mount[]::new));
-        Runnable onWrite = () -> take(isOneOff);
-        if (project.kind() != Kind.TCP || isOneOff) {
-            return new Application(node, container, ownAddress(container), onWrite);
-        }
-        // Two folders on one node cannot publish the same port.
-        int port = (folder.equals(project.name()) ? 15_000 : 16_000) + project.number();
+        String copy = isOneOff ? "a one-off of " + this : toString();
+        boolean publishes = project.publishesAPort() && !isOneOff;
         return new Application(
-                node, container.publishedAt(port), new InetSocketAddress(node.privateAddress(), port), onWrite);
+                node,
+                publishes ? container.publishedAt(publishedAddress().getPort()) : container,
+                publishes ? List.of(ownAddress(container), publishedAddress()) : List.of(ownAddress(container)),
+                copy,
+                () -> take(copy));
     }
 
-    private void take(boolean byOneOff) {
+    /** Two folders on one node cannot publish the same port. */
+    InetSocketAddress publishedAddress() {
+        return new InetSocketAddress(
+                node.privateAddress(), (folder.equals(project.name()) ? 15_000 : 16_000) + project.number());
+    }
+
+    private void take(String copy) {
         if (project.kind().hasOwnData()) {
-            writes.take(toString());
-            if (byOneOff) {
-                writes.fault("a one-off container of " + this + " took a write");
-            }
+            writes.take(copy);
         }
     }
 
     private Application database(String name) {
         Container container = container(name, "db", Map.of(), false).mounting(Kind.volume(folder));
-        return new Application(node, container, ownAddress(container), () -> {});
+        return new Application(node, container, List.of(ownAddress(container)), toString(), () -> {});
     }
 
     private Container container(String name, String service, Map<String, String> own, boolean isOneOff) {

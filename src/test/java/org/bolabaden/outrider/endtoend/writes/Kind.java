@@ -9,8 +9,6 @@ enum Kind {
     /** Mounts that hold no data: read-only pages, Docker's socket, the time zone and a tmpfs. */
     PAGES,
     NETWORK_VOLUME,
-    /** A volume for a cache. It is the only kind with a label, {@code outrider.copies: pool}. */
-    CACHE,
     VOLUME,
     BIND,
     /** A site without mounts that depends on a database with a volume. */
@@ -37,7 +35,7 @@ enum Kind {
                         Mount.bind("/etc/localtime", "/etc/localtime"),
                         Mount.tmpfs("/tmp"));
             case BIND -> List.of(Mount.bind("/srv/" + folder + "/data", "/data"));
-            case NETWORK_VOLUME, CACHE, VOLUME, TCP -> List.of(volume(folder));
+            case NETWORK_VOLUME, VOLUME, TCP -> List.of(volume(folder));
         };
     }
 

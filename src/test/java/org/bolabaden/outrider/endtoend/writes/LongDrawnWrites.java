@@ -71,15 +71,11 @@ class LongDrawnWrites {
     private void addProjects(Fleet fleet) {
         for (int number = 0; number < PROJECTS; number++) {
             Kind kind = number < STATELESS.size() ? STATELESS.get(number) : WITH_DATA.get(number % WITH_DATA.size());
-            Project project = new Project(kind, number);
+            Project project = new Project(kind, number, "", List.of(kind == Kind.TCP ? Door.TCP_LABEL : Door.ROUTER));
             Owner owner = new Owner(project, fleet.nodes(), random.split());
             copies.addAll(owner.copies());
             stepsSoFar.put(owner, new ArrayList<>());
-            writers.put(
-                    owner,
-                    fleet.nodes().stream()
-                            .map(node -> new Writer(fleet, project, node))
-                            .toList());
+            writers.put(owner, Writer.allOf(fleet, project));
         }
     }
 

@@ -1,14 +1,18 @@
 package org.bolabaden.outrider.endtoend.writes;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
+import org.bolabaden.outrider.endtoend.rig.FleetClient;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 
 /** Sites that are started only to learn when the nodes have acted on all earlier containers. */
 final class Markers {
+    private static final AtomicInteger COUNT = new AtomicInteger();
+
     private final Fleet fleet;
     private int count;
 
@@ -18,7 +22,7 @@ final class Markers {
 
     /** Starts a site on each node, and waits until the nodes that are connected to it serve it. */
     void awaitHeard(BiPredicate<FleetNode, FleetNode> connected) {
-        count++;
+        count = COUNT.incrementAndGet();
         List<FleetNode> owners = fleet.nodes().stream()
                 .filter(node -> connected.test(node, node))
                 .toList();
@@ -26,10 +30,12 @@ final class Markers {
             owner.docker()
                     .run(site(owner), "traefik.http.routers.%1$s.rule=Host(`%1$s.example.org`)".formatted(site(owner)));
         }
-        for (FleetNode owner : owners) {
-            owners.stream()
-                    .filter(node -> connected.test(node, owner))
-                    .forEach(node -> fleet.client(Source.LAN).awaitStatus(200, node, Sites.url(site(owner))));
+        try (FleetClient client = fleet.newClient(Source.LAN)) {
+            for (FleetNode owner : owners) {
+                owners.stream()
+                        .filter(node -> connected.test(node, owner))
+                        .forEach(node -> client.awaitStatus(200, node, Sites.url(site(owner))));
+            }
         }
     }
 

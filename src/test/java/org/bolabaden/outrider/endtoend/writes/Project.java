@@ -1,50 +1,47 @@
 package org.bolabaden.outrider.endtoend.writes;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.bolabaden.outrider.endtoend.rig.ClientRequest;
-import org.bolabaden.outrider.endtoend.rig.EchoApplication;
-import org.bolabaden.outrider.endtoend.rig.Sites;
+import org.bolabaden.outrider.endtoend.rig.FleetNode;
 
-/** A Compose file. Its number makes its name and its ports unique in a fleet. */
-record Project(Kind kind, int number) {
+/**
+ * A Compose file. Its number makes its name and its ports unique in a fleet.
+ *
+ * @param copies the value of {@code outrider.copies}; empty for no such label
+ */
+record Project(Kind kind, int number, String copies, List<Door> doors) {
     /** A site's container listens here, at its own address. */
     static final int SITE_PORT = 9080;
 
     String name() {
-        return kind.name().toLowerCase(Locale.ROOT).replace("_", "") + number;
+        return "%s%02d".formatted(kind.name().toLowerCase(Locale.ROOT).replace("_", ""), number);
     }
 
     /** Returns the labels of the container that clients reach. */
-    Map<String, String> labels() {
-        if (kind == Kind.TCP) {
-            return Map.of("outrider.tcp", fleetPort() + ":" + EchoApplication.PORT);
-        }
+    Map<String, String> labels(FleetNode node) {
         Map<String, String> labels = new HashMap<>();
-        labels.put("traefik.enable", "true");
-        labels.put("traefik.http.routers." + name() + ".rule", "Host(`" + name() + ".example.org`)");
-        labels.put("traefik.http.services." + name() + ".loadbalancer.server.port", String.valueOf(SITE_PORT));
+        doors.stream()
+                .flatMap(door -> door.labels(this, node))
+                .map(label -> label.split("=", 2))
+                .forEach(label -> labels.put(label[0], label[1]));
         if (kind == Kind.DATABASE) {
             labels.put("com.docker.compose.depends_on", "db:service_started:false");
         }
-        if (kind == Kind.CACHE) {
-            labels.put("outrider.copies", "pool");
+        if (!copies.isEmpty()) {
+            labels.put("outrider.copies", copies);
         }
         return labels;
     }
 
-    /** A write to a database has a connection of its own, since HAProxy chooses a copy for each connection. */
-    ClientRequest write() {
-        return kind == Kind.TCP
-                ? ClientRequest.of("http://example.org:" + fleetPort() + "/")
-                        .by("POST")
-                        .with("Connection", "close")
-                : ClientRequest.of(Sites.url(name())).by("POST");
+    boolean publishesAPort() {
+        return doors.stream().anyMatch(Door::needsAPublishedPort);
     }
 
-    private int fleetPort() {
-        return 7000 + number;
+    /** Returns the name that Outrider's commands take. */
+    String service() {
+        return doors.getFirst() == Door.TCP_LABEL ? name() : doors.getFirst().host(this);
     }
 
     @Override

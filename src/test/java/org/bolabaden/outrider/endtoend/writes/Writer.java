@@ -1,9 +1,12 @@
 package org.bolabaden.outrider.endtoend.writes;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.bolabaden.outrider.endtoend.rig.ClientRequest;
 import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetClient;
@@ -13,31 +16,42 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 /** A client that writes to one project through one node until it or the fleet is closed, also while the project is down. */
 final class Writer implements AutoCloseable {
     /** Several writes fall into the second that a node may need to hear of a container. */
-    private static final Duration MIN_PAUSE = Duration.ofMillis(150);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(250);
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-    private static final int STEADY = 6;
+    private static final int STEADY = 4;
 
-    private final Project project;
+    private final ClientRequest request;
     private final FleetNode node;
+    private final AtomicInteger alikeInARow = new AtomicInteger();
     private final AtomicInteger answeredInARow = new AtomicInteger();
-    private volatile String lastAnswer = "none";
+    private volatile ClientResponse lastAnswer = new ClientResponse(0, Map.of(), "none yet");
     private volatile boolean closed;
 
-    Writer(Fleet fleet, Project project, FleetNode node) {
-        this.project = project;
+    private Writer(Fleet fleet, ClientRequest request, FleetNode node) {
+        this.request = request;
         this.node = node;
         FleetClient client = fleet.newClient(Source.LAN);
         Thread.startVirtualThread(() -> write(client));
+    }
+
+    /** Starts a writer for each door of the project at each node. */
+    static List<Writer> allOf(Fleet fleet, Project project) {
+        return project.doors().stream()
+                .flatMap(door -> door.writes(project))
+                .flatMap(request -> fleet.nodes().stream().map(node -> new Writer(fleet, request, node)))
+                .toList();
     }
 
     private void write(FleetClient client) {
         try (client) {
             while (!closed) {
                 long began = System.nanoTime();
-                ClientResponse response = client.ask(node, project.write());
-                lastAnswer = response.reachedContainer() ? response.seen("node") : "status " + response.status();
+                ClientResponse response = client.ask(node, request);
+                boolean alike = taker(response).equals(taker(lastAnswer));
+                alikeInARow.updateAndGet(count -> alike ? count + 1 : 0);
                 answeredInARow.updateAndGet(count -> response.reachedContainer() ? count + 1 : 0);
+                lastAnswer = response;
                 LockSupport.parkNanos(pauseAfter(System.nanoTime() - began));
             }
         } catch (RejectedExecutionException fleetClosed) {
@@ -45,13 +59,13 @@ final class Writer implements AutoCloseable {
         }
     }
 
+    private static String taker(ClientResponse response) {
+        return response.reachedContainer() ? response.seen("copy") + response.seen("node") : "";
+    }
+
     /** Writers slow down on a busy machine, where they would starve a node that boots. */
     private static long pauseAfter(long latencyNanos) {
         return Math.clamp(10 * latencyNanos, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos());
-    }
-
-    Project project() {
-        return project;
     }
 
     FleetNode node() {
@@ -59,6 +73,7 @@ final class Writer implements AutoCloseable {
     }
 
     void countAnew() {
+        alikeInARow.set(0);
         answeredInARow.set(0);
     }
 
@@ -67,8 +82,12 @@ final class Writer implements AutoCloseable {
         return answeredInARow.get() >= STEADY;
     }
 
-    /** Returns the node whose container has answered last, or else the status. */
-    String lastAnswer() {
+    /** The same for one copy. The empty name stands for no container. */
+    boolean isSteadyAt(String copy) {
+        return taker(lastAnswer).equals(copy) && alikeInARow.get() >= STEADY;
+    }
+
+    ClientResponse lastAnswer() {
         return lastAnswer;
     }
 
@@ -79,6 +98,6 @@ final class Writer implements AutoCloseable {
 
     @Override
     public String toString() {
-        return project + " through " + node + " (last answer: " + lastAnswer + ")";
+        return "%s through %s (last answer: %d %s)".formatted(request, node, lastAnswer.status(), taker(lastAnswer));
     }
 }

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.endtoend.writes;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 final class Writes {
     private final Map<String, Integer> stored = new TreeMap<>();
     private final Map<String, Integer> taken = new TreeMap<>();
+    private final List<String> turns = new ArrayList<>();
     private int total;
     private Optional<String> firstFault = Optional.empty();
 
@@ -23,6 +26,9 @@ final class Writes {
         stored.put(dataSet, present + 1);
         taken.merge(dataSet, 1, Integer::sum);
         total++;
+        if (turns.isEmpty() || !turns.getLast().equals(dataSet)) {
+            turns.add(dataSet);
+        }
     }
 
     synchronized void copy(String from, String to) {
@@ -39,6 +45,11 @@ final class Writes {
 
     synchronized Optional<String> firstFault() {
         return firstFault;
+    }
+
+    /** Returns who has taken writes, with a new entry at each change. */
+    synchronized List<String> turns() {
+        return List.copyOf(turns);
     }
 
     /** Returns how many writes each data set has taken from clients. */
