@@ -57,8 +57,8 @@ def _labels(number: int) -> Labels:
             router = {"rule": f"HostSNI(`{name}.{DOMAIN}`)", "tls.passthrough": "true"}
             port = {f"traefik.tcp.services.{name}.loadbalancer.server.port": str(CONTAINER_PORT)}
             return {f"traefik.tcp.routers.{name}.{key}": value for key, value in router.items()} | port
-        case kind if kind == COPY_KIND:
-            return site(neighbour)
+        case kind if kind in (COPY_KIND - 1, COPY_KIND):
+            return site(neighbour if kind == COPY_KIND else name) | {"outrider.copies": "pool"}
         case _ if number in _patterns(number + 1):
             return site(name, "HostRegexp(`^.+[.]" + f"{name}.{DOMAIN}".replace(".", "[.]") + "$`)", priority=10)
         case _:

@@ -181,6 +181,8 @@ def _replace(file: Path, pattern: str, by) -> None:
 
 def _container(number: int, site: str) -> dockerapi.Container:
     labels = {"traefik.enable": "true", f"traefik.http.routers.{site}.rule": f"Host(`{site}.example.org`)"}
+    if site.startswith("twin"):
+        labels["outrider.copies"] = "pool"
     if number % 5 == 0:
         labels[f"traefik.http.routers.{site}.middlewares"] = "login"
     if number == 0:

@@ -74,3 +74,5 @@ services:
       traefik.enable: true
       traefik.http.routers.shop.rule: Host(`shop.example.org`)
       traefik.http.services.shop.loadbalancer.server.port: 80
+      # Added for Outrider.
+      outrider.copies: pool

@@ -1,4 +1,4 @@
-# The labels of a host that has grown for years, before Outrider came. Each host runs it with its name as NODE and as its profile.
+# The labels of a host that has grown for years, before Outrider came, and those of its pools. Each host runs it with its name as NODE and as its profile.
 name: stack
 
 x-application: &application
@@ -9,9 +9,6 @@ x-application: &application
 networks:
   web: {}
   control: {}
-
-volumes:
-  ledger: {}
 
 services:
   proxy:
@@ -42,6 +39,7 @@ services:
       - traefik.http.routers.proxy.rule=Host(`proxy.${NODE}.example.org`) || Host(`proxy.example.org`)
       - traefik.http.routers.proxy.service=api@internal
       - traefik.http.services.proxy.loadbalancer.server.port=8080
+      - outrider.copies=pool
 
   docker-api:
     image: nginx:1.31
@@ -62,6 +60,7 @@ services:
       - traefik.enable=true
       - traefik.http.routers.signin.rule=Host(`signin.${NODE}.example.org`) || Host(`signin.example.org`)
       - traefik.http.services.signin.loadbalancer.server.port=80
+      - outrider.copies=pool
 
   # Shows its own host, behind a login.
   logs:
@@ -72,6 +71,7 @@ services:
       - traefik.enable=true
       - traefik.http.routers.logs.middlewares=key@file
       - traefik.http.services.logs.loadbalancer.server.port=80
+      - outrider.copies=pool
 
   # The bare domain, which the catch-all names too.
   front:
@@ -83,6 +83,7 @@ services:
       - traefik.enable=true
       - traefik.http.routers.front.rule=Host(`${NODE}.example.org`) || Host(`example.org`)
       - traefik.http.services.front.loadbalancer.server.port=80
+      - outrider.copies=pool
 
   # Has data of its own. The profile "mistake" starts a second copy.
   ledger:
@@ -90,7 +91,6 @@ services:
     profiles: [n2, mistake]
     container_name: ledger
     hostname: ledger_${NODE}
-    volumes: ["./application.conf:/etc/nginx/nginx.conf:ro", "./certs/${NODE}:/certs:ro", "ledger:/data"]
     labels:
       - traefik.enable=true
       - traefik.http.routers.ledger.rule=Host(`ledger.example.org`)

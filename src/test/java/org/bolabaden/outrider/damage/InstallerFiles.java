@@ -32,6 +32,7 @@ final class InstallerFiles {
             traefik.http.routers.shop.service=shop
             traefik.http.services.shop.loadbalancer.server.port=8000
             traefik.http.services.shop.loadbalancer.server.scheme=http
+            outrider.copies=pool
             """;
     private static final String DATABASE = """
             outrider.tcp=6379

@@ -38,8 +38,8 @@ final class TraefikDemoConfigWriter {
                     traefik.enable=true
                     traefik.http.routers.%1$s.rule=Host(`%1$s.local`)
                     traefik.http.services.%1$s.loadbalancer.server.port=%2$d
-                    """.formatted(
-                            name, SimulatedContainers.PORT));
+                    %3$s""".formatted(
+                            name, SimulatedContainers.PORT, name.equals("demo") ? "outrider.copies=pool\n" : ""));
         }
     }
 

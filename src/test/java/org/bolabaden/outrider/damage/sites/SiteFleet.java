@@ -79,6 +79,9 @@ final class SiteFleet implements AutoCloseable {
                 "web",
                 "traefik.http.routers." + name + ".rule",
                 "Host(`" + page.host() + "`)"));
+        if (traits.contains(Trait.TWIN)) {
+            labels.put("outrider.copies", "pool");
+        }
         if (traits.contains(Trait.BOUNCER)) {
             labels.put("traefik.http.routers." + name + ".middlewares", name + "-bouncer");
             labels.put(

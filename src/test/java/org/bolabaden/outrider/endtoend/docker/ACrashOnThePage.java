@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import org.bolabaden.outrider.blackbox.Chromium;
 import org.bolabaden.outrider.blackbox.PageReader;
-import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.endtoend.rig.ForwardedPort;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
@@ -25,7 +24,7 @@ class ACrashOnThePage {
             nodes.install("");
             for (DockerHost node : nodes.both) {
                 // Without a restart policy the crash lasts until the test ends it.
-                nodes.save(node, "wiki", ManualSection.START_A_CONTAINER.file().replace("    restart: always\n", ""));
+                nodes.save(node, "wiki", Reader.pooledSite().replace("    restart: always\n", ""));
                 nodes.compose(node, "wiki", "up -d");
             }
             String token = Files.readString(nodes.hosts.settings(nodes.first).resolve("secrets/status_token"))

@@ -235,11 +235,11 @@ class AGrownStackOnThreeHosts {
 
     @Test
     @Order(LATE + 1)
-    void aSecondCopyOfAnApplicationWithAVolumeIsRefusedWithoutAnyLabel() {
+    void aSecondCopyIsRefusedWithoutAnyLabel() {
         hosts.compose(hosts.node(3), "--profile mistake up -d ledger");
 
-        soonAtEveryNode(node -> assertThat(hosts.outrider(node, "status"))
-                .contains("a second copy of ledger.example.org on n3", "stack_ledger"));
+        soonAtEveryNode(
+                node -> assertThat(hosts.outrider(node, "status")).contains("outrider forget ledger.example.org"));
         soonAtEveryNode(
                 node -> assertThat(containers(node, "ledger.example.org")).containsOnly("ledger on n2"));
         assertThat(hosts.outrider(hosts.node(3), "explain ledger.example.org/")).contains("from n2");
@@ -251,7 +251,7 @@ class AGrownStackOnThreeHosts {
         soonAtEveryNode(node -> assertThat(routersOfLogs(node)).contains(FROM_A_FILE));
         for (DockerHost node : hosts.all()) {
             node.sh(
-                    "echo 'services: {logs: {labels: {outrider.enable: \"false\"}}}' >/srv/stack/compose.override.yaml");
+                    "echo 'services: {logs: {labels: {outrider.copies: this-node-only}}}' >/srv/stack/compose.override.yaml");
             hosts.compose(node, "up -d logs");
         }
         soonAtEveryNode(node -> {

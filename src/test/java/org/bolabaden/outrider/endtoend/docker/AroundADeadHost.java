@@ -69,7 +69,7 @@ class AroundADeadHost {
         reader.follow(node(1), ManualSection.THIRD_HOST);
         Files.writeString(
                 Files.createDirectory(checkout.directory().resolve("wiki")).resolve("compose.yaml"),
-                ManualSection.START_A_CONTAINER.file());
+                Reader.pooledSite());
         for (DockerHost node : NODES) {
             reader.type(node, ManualSection.START_A_CONTAINER.steps().getFirst());
         }

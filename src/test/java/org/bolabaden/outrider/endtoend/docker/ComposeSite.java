@@ -94,6 +94,7 @@ record ComposeSite(DockerHosts hosts, ComposeCommand command, int copies, List<D
                     labels:
                       traefik.enable: true
                       traefik.http.routers.%1$s.rule: Host(`%2$s`)
+                      outrider.copies: pool
                 END
                 docker compose up -d 2>&1
                 """.formatted(name(), host(), node.name())));

@@ -208,7 +208,9 @@ class ContainersWithLabels {
 
     /** Starts it on the first and the last node, and has clients come. */
     private static Scenario copies(String name, int rate, String title) throws IOException {
-        Stream.of(1, 3).forEach(number -> hosts.node(number).sh(hosts.container(name)));
+        Stream.of(1, 3)
+                .forEach(number ->
+                        hosts.node(number).sh(hosts.container(name).replace(" -d ", " -d -l outrider.copies=pool ")));
         everyNodeAnswers("served by " + name + "\n200", "https://" + name + ".example.org/");
         hosts.request(name + ".example.org", rate);
         return new Scenario(hosts, "labels: " + title);

@@ -78,4 +78,9 @@ final class Reader {
         return host.run("set -e; cd %s; export PATH=%s:$PATH%n%s"
                 .formatted(checkout, programs, commands.replace("your-token", CloudflareStandIn.TOKEN)));
     }
+
+    /** Returns the tutorial's Compose file with the label that its failover adds. */
+    static String pooledSite() {
+        return ManualSection.START_A_CONTAINER.file() + "      outrider.copies: pool\n";
+    }
 }

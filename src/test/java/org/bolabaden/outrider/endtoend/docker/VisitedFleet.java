@@ -65,7 +65,7 @@ final class VisitedFleet implements AutoCloseable {
     /** Starts the tutorial's container under that name. */
     void start(DockerHost node, String site) throws IOException {
         node.sh("docker compose -p %s -f - up -d 2>&1 <<'END'\n%sEND"
-                .formatted(site, ManualSection.START_A_CONTAINER.file().replace("wiki", site)));
+                .formatted(site, Reader.pooledSite().replace("wiki", site)));
     }
 
     DockerHosts hosts() {

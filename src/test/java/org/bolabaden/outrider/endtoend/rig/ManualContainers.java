@@ -62,24 +62,7 @@ final class ManualContainers implements AutoCloseable {
             ports.put(Integer.parseInt(parts[2]), Integer.parseInt(parts[1]));
         }
         docker.run(new Container(
-                        asComposeNamesIt(name, container), container.address(), container.labels(), ports, "", Map.of())
-                .mounting(mountsOf(container)));
-    }
-
-    private static Mount[] mountsOf(Service container) {
-        String project = container.labels().get("com.docker.compose.project");
-        return container
-                .definition()
-                .path("volumes")
-                .valueStream()
-                .map(entry -> entry.asText().split(":", -1))
-                .map(parts -> {
-                    Mount mount = parts[0].contains("/")
-                            ? Mount.bind(parts[0], parts[1])
-                            : Mount.volume(project + "_" + parts[0], parts[1]);
-                    return parts.length > 2 && parts[2].equals("ro") ? mount.readOnly() : mount;
-                })
-                .toArray(Mount[]::new);
+                asComposeNamesIt(name, container), container.address(), container.labels(), ports, "", Map.of()));
     }
 
     private static String asComposeNamesIt(String service, Service container) {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.Mount;
-import org.bolabaden.outrider.endtoend.rig.Volume;
 
 /** A project's folder on one node. Its methods make the calls to Docker that Compose's commands make. */
 final class Copy {
@@ -26,6 +25,9 @@ final class Copy {
     private Optional<Application> oneOff = Optional.empty();
     private List<Application> runningAtPowerOff = List.of();
     private Duration pause = Duration.ZERO;
+    private Mount imagesVolume = Mount.anonymous("/tmp");
+    private String dependencies = "db:service_started:false";
+    private int dataVolume;
     private int containersMade;
 
     Copy(Project project, FleetNode node, String folder, Writes writes) {
@@ -58,18 +60,18 @@ final class Copy {
     }
 
     void create() {
-        createWhatItNeeds();
+        createDatabase();
         if (!exists()) {
             replicas.add(front(replicaName(1), false));
         }
     }
 
-    private void createWhatItNeeds() {
-        if (project.kind() == Kind.NETWORK_VOLUME) {
-            node.docker().volumes().create(Volume.nfs(Kind.volume(folder).source()));
-        }
-        if (project.kind() == Kind.DATABASE && database.isEmpty()) {
-            database = Optional.of(database(folder + "-db-1"));
+    private void createDatabase() {
+        if ((project.kind() == Kind.DATABASE || project.kind() == Kind.NEIGHBOUR) && database.isEmpty()) {
+            String itsProject = project.kind() == Kind.DATABASE ? folder : folder + "-postgres";
+            Container container =
+                    container(itsProject + "-db-1", itsProject, "db", Map.of()).mounting(volume());
+            database = Optional.of(new Application(node, container, List.of(ownAddress(container)), "", () -> {}));
         }
     }
 
@@ -92,12 +94,6 @@ final class Copy {
         database = Optional.empty();
     }
 
-    void downWithVolumes() {
-        down();
-        call(() -> node.docker().volumes().remove(Kind.volume(folder).source()));
-        writes.delete(toString());
-    }
-
     /** As {@code up -d} after a new image: the successor is created under another name, and starts last. */
     void update() {
         Application next = front("next_" + replicaName(1), false);
@@ -108,16 +104,19 @@ final class Copy {
         up();
     }
 
-    /** Replaces the database beside the running site. */
-    void updateDatabase() {
-        Application next = database("next_" + folder + "-db-1");
-        call(database.orElseThrow()::remove);
-        database = Optional.of(next);
-        call(() -> next.rename(folder + "-db-1"));
-        call(next::start);
+    void updateWithANewVolume() {
+        dataVolume++;
+        update();
+    }
+
+    /** As {@code up -d --no-deps}, which empties Compose's label for {@code depends_on}. */
+    void updateWithoutDependencies() {
+        dependencies = "";
+        update();
     }
 
     void scaleUp() {
+        imagesVolume = Mount.anonymous("/tmp");
         replicas.add(front(replicaName(containersMade + 1), false));
         up();
     }
@@ -132,7 +131,7 @@ final class Copy {
 
     /** As {@code compose run}, which also starts the service's dependencies. */
     void startOneOff() {
-        createWhatItNeeds();
+        createDatabase();
         database.ifPresent(application -> call(application::start));
         oneOff = Optional.of(front("%s-%s-run-%d".formatted(folder, project, containersMade), true));
         call(oneOff.get()::start);
@@ -141,25 +140,6 @@ final class Copy {
     void endOneOff() {
         oneOff.ifPresent(Application::remove);
         oneOff = Optional.empty();
-    }
-
-    /** Copies a volume through a container on each node, as the manual does. Docker sees nothing of a bind's copy. */
-    void copyDataTo(Copy other) {
-        if (project.kind().hasOwnVolume()) {
-            runTar(Kind.volume(folder).readOnly());
-            other.runTar(Kind.volume(other.folder));
-        }
-
-        writes.copy(toString(), other.toString());
-    }
-
-    private void runTar(Mount volume) {
-        String name = "tar-" + folder;
-        call(() -> node.docker()
-                .run(new Container(name, newAddress(), Map.of())
-                        .mounting(volume)
-                        .withNewId()));
-        call(() -> node.docker().remove(name));
     }
 
     void powerOff() {
@@ -182,8 +162,10 @@ final class Copy {
     }
 
     private Application front(String name, boolean isOneOff) {
-        Container container = container(name, project.name(), project.labels(node), isOneOff)
-                .mounting(project.kind().mounts(folder).toArray(Mount[]::new));
+        Map<String, String> labels = new HashMap<>(project.labels(node));
+        labels.put("com.docker.compose.depends_on", project.kind() == Kind.DATABASE ? dependencies : "");
+        labels.put("com.docker.compose.oneoff", isOneOff ? "True" : "False");
+        Container container = container(name, folder, project.name(), labels).mounting(mounts());
         String copy = isOneOff ? "a one-off of " + this : toString();
         boolean publishes = project.publishesAPort() && !isOneOff;
         return new Application(
@@ -191,7 +173,7 @@ final class Copy {
                 publishes ? container.publishedAt(publishedAddress().getPort()) : container,
                 publishes ? List.of(ownAddress(container), publishedAddress()) : List.of(ownAddress(container)),
                 copy,
-                () -> take(copy));
+                () -> writes.take(copy));
     }
 
     /** Two folders on one node cannot publish the same port. */
@@ -200,23 +182,23 @@ final class Copy {
                 node.privateAddress(), (folder.equals(project.name()) ? 15_000 : 16_000) + project.number());
     }
 
-    private void take(String copy) {
-        if (project.kind().hasOwnData()) {
-            writes.take(copy);
-        }
+    private Mount[] mounts() {
+        return switch (project.kind()) {
+            case VOLUME -> new Mount[] {volume()};
+            case BIND -> new Mount[] {Mount.bind("/srv/" + folder + "/data", "/data"), imagesVolume};
+            case CONTAINER, DATABASE, NEIGHBOUR -> new Mount[0];
+        };
     }
 
-    private Application database(String name) {
-        Container container = container(name, "db", Map.of(), false).mounting(Kind.volume(folder));
-        return new Application(node, container, List.of(ownAddress(container)), toString(), () -> {});
+    private Mount volume() {
+        return Mount.volume(folder + "_data" + dataVolume, "/data");
     }
 
-    private Container container(String name, String service, Map<String, String> own, boolean isOneOff) {
+    private Container container(String name, String itsProject, String service, Map<String, String> own) {
         Map<String, String> labels = new HashMap<>(own);
-        labels.put("com.docker.compose.project", folder);
-        labels.put("com.docker.compose.project.working_dir", "/srv/" + folder);
+        labels.put("com.docker.compose.project", itsProject);
+        labels.put("com.docker.compose.project.working_dir", "/srv/" + itsProject);
         labels.put("com.docker.compose.service", service);
-        labels.put("com.docker.compose.oneoff", isOneOff ? "True" : "False");
         return new Container(name, newAddress(), labels).withNewId();
     }
 
@@ -233,7 +215,6 @@ final class Copy {
         docker.run();
     }
 
-    /** Also names its data set. */
     @Override
     public String toString() {
         return folder + " on " + node;

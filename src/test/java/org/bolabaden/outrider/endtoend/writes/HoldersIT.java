@@ -5,15 +5,16 @@ import static org.bolabaden.outrider.endtoend.writes.WrittenFleet.awaitCause;
 import static org.bolabaden.outrider.endtoend.writes.WrittenFleet.causes;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.ClientResponse;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.OpenSessions;
 import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.PassthroughSites;
@@ -21,8 +22,6 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.WebServer;
-import org.bolabaden.outrider.support.http.HttpExchange;
-import org.bolabaden.outrider.support.http.UnixSocket;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +45,7 @@ class HoldersIT {
     static final Door[] EACH_KIND = {Door.ROUTER, Door.TCP_ROUTER, Door.HTTP_LABEL, Door.TCP_LABEL};
 
     private static Fleet fleet;
+    private static FleetPhone phone;
     private static FleetNode alder;
     private static FleetNode birch;
 
@@ -56,6 +56,8 @@ class HoldersIT {
         fleet = WrittenFleet.install(directory, 3);
         alder = fleet.node(1);
         birch = fleet.node(2);
+        phone = new FleetPhone(fleet.node(3));
+        fleet.nodes().forEach(node -> node.outrider().set("notify", "[" + phone.receiver("warn", "") + "]"));
         fleet.start();
         new Markers(fleet).awaitHeard((_, _) -> true);
     }
@@ -75,8 +77,14 @@ class HoldersIT {
 
     @Test
     void aCopyOnAnotherNodeACopiedFolderAndAOneOffTakeNoWriteAlsoWhileTheHolderIsStopped() {
-        List<Copy> holders = sites.serve(alder, Door.values());
+        List<Copy> holders = Stream.of(Door.values())
+                .map(door -> sites.project(Kind.values()[door.ordinal() % Kind.values().length], "", door))
+                .map(project -> sites.up(project, alder))
+                .toList();
+        sites.awaitServedBy(holders);
 
+        holders.forEach(Copy::updateWithoutDependencies);
+        sites.awaitServedBy(holders);
         holders.forEach(Copy::startOneOff);
         holders.forEach(holder -> sites.up(holder.project(), alder, holder.project() + "-test"));
         holders.stream()
@@ -111,8 +119,9 @@ class HoldersIT {
     }
 
     @Test
-    void containersOfOneProjectShareTheirClients() {
-        Copy site = sites.serve(alder, Door.ROUTER).getFirst();
+    void containersOfOneProjectShareTheirClientsWhateverTheyMount() {
+        Copy site = sites.up(sites.project(Kind.BIND, "", Door.ROUTER), alder);
+        sites.awaitServedBy(site);
 
         site.scaleUp();
         sites.awaitContainers(site.project(), 2);
@@ -122,28 +131,40 @@ class HoldersIT {
     }
 
     @Test
-    void aMoveThatOvertakesTraefikCanBeTakenBackWithoutACommand() {
-        Copy here = sites.serve(alder, Door.ROUTER).getFirst();
-        Copy there = sites.folder(here.project(), birch, here.project().name());
+    void aReleaseWithANewVolumeAMoveAndARenamedFolderNeedNoCommand() {
+        Project project = sites.project(Kind.VOLUME, "", Door.ROUTER);
+        Copy here = sites.up(project, alder);
+        Copy there = sites.folder(project, birch, project.name());
+        Copy renamed = sites.folder(project, alder, project + "-renamed");
+        sites.awaitServedBy(here);
 
-        for (List<Copy> move : List.of(List.of(here, there), List.of(there, here), List.of(here, there))) {
-            move.getLast().create();
-            sites.awaitHeard();
+        Pki.Programs.Ended released =
+                new Operator(fleet, alder).redeploys(here::updateWithANewVolume, project.service());
+        assertThat(released.exit()).as(released.text()).isZero();
+        there.create();
+        for (List<Copy> move : List.of(List.of(here, there), List.of(there, here), List.of(here, renamed))) {
             move.getFirst().down();
-            move.getFirst().copyDataTo(move.getLast());
             move.getLast().up();
             sites.awaitServedBy(move.getLast());
         }
 
-        sites.assertWritesWentTo(here, there, here, there);
+        sites.assertWritesWentTo(here, there, here, renamed);
     }
 
     @Test
-    void aCopyThatRanBesideTheHolderInheritsOnlyByForget() {
+    void aCopyThatRanBesideTheHolderIsReportedOnceAndInheritsOnlyByForget() {
         Copy holder = sites.serve(alder, Door.ROUTER).getFirst();
+        String name = holder.project().service();
         Copy rival = sites.up(holder.project(), birch);
         sites.awaitRefused(rival);
 
+        Pki.Programs.Ended updated = new Operator(fleet, birch).redeploys(rival::update, name, "--timeout", "5s");
+        assertThat(updated.exit()).isOne();
+        assertThat(updated.text()).contains("outrider forget " + name);
+        Reports.eventually(() -> assertThat(phone.since(Instant.EPOCH, "warn"))
+                .filteredOn(message -> message.text().contains(name))
+                .singleElement()
+                .matches(message -> !message.rings()));
         for (Runnable command : List.<Runnable>of(holder::down, rival::stop, rival::up, rival::update)) {
             command.run();
             sites.awaitHeard();
@@ -179,7 +200,7 @@ class HoldersIT {
 
     @Test
     @ResourceLock(NODES)
-    void aDrainPassesTheTurnWithItsSessionsAndLeavesAHolderServing() throws IOException {
+    void aDrainPassesTheTurnWithItsSessionsAndNoTwoCopiesWriteAtOnce() throws IOException {
         Project ledger = sites.project("one-at-a-time", EACH_KIND);
         Copy first = sites.up(ledger, birch);
         Copy vault = sites.up(sites.project("single", Door.ROUTER, Door.TCP_ROUTER), birch);
@@ -204,6 +225,7 @@ class HoldersIT {
         standby.crash();
 
         sites.awaitServedBy(first);
+        sites.assertWritesWentTo(first, standby, first);
         assertThat(alder.outrider().log()).contains("turn_passed");
     }
 
@@ -231,18 +253,36 @@ class HoldersIT {
     }
 
     @Test
-    void onlyOutriderReadsTheVolumes() throws IOException {
-        Path shared = alder.installed().pathOf("docker-filter", "/run/docker-filter");
+    @ResourceLock(NODES)
+    void afterAPowerCutTwoOfThreeHostsServeTheirHoldersAsSoonAsAPool() {
+        List<FleetNode> two = List.of(alder, birch);
+        Copy pool = sites.up(sites.project("pool", Door.ROUTER), birch);
+        List<Copy> all = List.of(
+                pool,
+                sites.up(sites.project("", Door.ROUTER, Door.TCP_LABEL), alder),
+                sites.up(sites.project("", Door.ROUTER, Door.TCP_LABEL), birch));
+        sites.awaitServedBy(all);
+        List<Trouble> cuts = fleet.nodes().stream()
+                .map(node -> new Trouble(Trouble.Type.POWER_OFF, node))
+                .toList();
+        cuts.forEach(cut -> cut.begin(fleet, all));
 
-        assertThat(statusOfVolumes(shared.resolve("docker.sock"))).isEqualTo(403);
-        assertThat(statusOfVolumes(shared.resolve("outrider/docker.sock"))).isEqualTo(200);
-        assertThat(Files.getPosixFilePermissions(shared.resolve("outrider")))
-                .noneMatch(permission -> permission.name().startsWith("OTHERS"));
-    }
-
-    private static int statusOfVolumes(Path socket) throws IOException {
-        try (HttpExchange exchange = new HttpExchange(UnixSocket.open(socket, 0))) {
-            return exchange.send("GET", "/volumes", Map.of("Host", "docker"), new byte[0]);
+        cuts.get(0).end(fleet, all);
+        Reports.eventually(() -> assertThat(Reports.headline(alder)).isNotEmpty());
+        cuts.get(1).end(fleet, all);
+        sites.reconnect();
+        try {
+            Instant started = birch.outrider().startedAt();
+            Duration ofAll = Duration.between(started, sites.servedSince(all, two));
+            Duration ofPool = Duration.between(started, sites.servedSince(List.of(pool), two));
+            System.out.printf(
+                    "figure: all sites are served %d ms after the second node's start, and a pool after %d ms%n",
+                    ofAll.toMillis(), ofPool.toMillis());
+            assertThat(ofAll).isLessThan(ofPool.plusSeconds(10));
+            two.forEach(node -> assertThat(causes(node, "own_record", "")).isEmpty());
+        } finally {
+            cuts.get(2).end(fleet, all);
+            sites.awaitHeard();
         }
     }
 }

@@ -27,18 +27,17 @@ import org.junit.jupiter.api.io.TempDir;
  * Three installed nodes run many projects, and a client writes to each through each node all the time. In each round a
  * seed draws a {@link Trouble} for the fleet, and a command of each project's {@link Owner}.
  *
- * <p>No write may ever reach a data set that lacks an earlier one. By the end of a round, each node must serve each
- * project whose data it can reach, and each stateless project of which it can reach any copy. A project leaves the run
- * at its first fault, so one run can find several.
+ * <p>Without a label, only the copy that has the data may take writes. By the end of a round, each node that reaches
+ * that copy must serve it, or for a pool any copy. A project leaves the run at its first fault, so one run can find
+ * several.
  */
 @GuardsOrWrites
 class LongDrawnWrites {
     private static final long SEED = Long.getLong("outrider.writes.seed", new Random().nextInt(1_000_000));
     private static final int ROUNDS = Integer.getInteger("outrider.writes.rounds", 20);
-    private static final int PROJECTS = Integer.getInteger("outrider.writes.projects", 19);
+    private static final int PROJECTS = Integer.getInteger("outrider.writes.projects", 22);
     private static final Duration UNTIL_SERVED = Duration.ofMinutes(1);
-    private static final List<Kind> STATELESS = List.of(Kind.NO_MOUNT, Kind.PAGES, Kind.NETWORK_VOLUME);
-    private static final List<Kind> WITH_DATA = List.of(Kind.VOLUME, Kind.DATABASE, Kind.TCP, Kind.BIND);
+    private static final int POOLS = 2;
 
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final Map<Owner, List<String>> stepsSoFar = new LinkedHashMap<>();
@@ -50,7 +49,7 @@ class LongDrawnWrites {
     Path directory;
 
     @Test
-    void noSitesWritesReachTwoDataSetsAndNoStatelessSiteLosesItsFailover() throws IOException {
+    void noSitesWritesReachTwoProjectsAndALoneProjectIsAlwaysServed() throws IOException {
         System.out.println("-Doutrider.writes.seed=" + SEED + ", in " + directory);
         try (Fleet fleet = Fleet.installed(directory, 3)) {
             Optional.ofNullable(System.getProperty("outrider.writes.program"))
@@ -62,17 +61,17 @@ class LongDrawnWrites {
             addProjects(fleet);
             playRounds(fleet, markers);
         }
-        writers.keySet().stream()
-                .filter(owner -> owner.project().kind().hasOwnData())
-                .forEach(owner -> System.out.println("writes: " + owner.writes().taken()));
         assertThat(faults).as("the faults of seed " + SEED).isEmpty();
     }
 
     private void addProjects(Fleet fleet) {
         for (int number = 0; number < PROJECTS; number++) {
-            Kind kind = number < STATELESS.size() ? STATELESS.get(number) : WITH_DATA.get(number % WITH_DATA.size());
-            Project project = new Project(kind, number, "", List.of(kind == Kind.TCP ? Door.TCP_LABEL : Door.ROUTER));
-            Owner owner = new Owner(project, fleet.nodes(), random.split());
+            Project project = new Project(
+                    Kind.values()[number % Kind.values().length],
+                    number,
+                    number < POOLS ? "pool" : "",
+                    List.of(number % 3 == 2 ? Door.TCP_LABEL : Door.ROUTER));
+            Owner owner = new Owner(project, number % 2 == 0, fleet.nodes(), random.split());
             copies.addAll(owner.copies());
             stepsSoFar.put(owner, new ArrayList<>());
             writers.put(owner, Writer.allOf(fleet, project));
@@ -92,8 +91,8 @@ class LongDrawnWrites {
                     "round %d at %s, %s".formatted(round, LocalTime.now().truncatedTo(ChronoUnit.SECONDS), trouble),
                     trouble);
             markers.awaitHeard(trouble::connects);
-            awaitServed(trouble);
-            List.copyOf(writers.keySet()).forEach(owner -> judge(owner, next));
+            List<Writer> unserved = awaitServed(trouble);
+            List.copyOf(writers.keySet()).forEach(owner -> judge(owner, next, unserved));
         }
     }
 
@@ -109,7 +108,8 @@ class LongDrawnWrites {
         commands.forEach(CompletableFuture::join);
     }
 
-    private void awaitServed(Trouble trouble) {
+    /** Returns the writers that are due and were not served in time. */
+    private List<Writer> awaitServed(Trouble trouble) {
         writers.values().forEach(ofOne -> ofOne.forEach(Writer::countAnew));
         List<Writer> waiting = new ArrayList<>();
         writers.forEach((owner, ofOne) -> ofOne.stream()
@@ -120,27 +120,24 @@ class LongDrawnWrites {
                 waiting.removeIf(Writer::isServed);
                 return waiting.isEmpty();
             });
+            return List.of();
         } catch (ConditionTimeoutException late) {
-            writers.forEach((owner, ofOne) -> {
-                List<Writer> unserved = ofOne.stream().filter(waiting::contains).toList();
-                if (!unserved.isEmpty()) {
-                    owner.writes().fault("not served: " + unserved);
-                }
-            });
+            return waiting;
         }
     }
 
-    private void judge(Owner owner, Trouble trouble) {
+    private void judge(Owner owner, Trouble trouble, List<Writer> unserved) {
         owner.endRound(trouble);
-        owner.writes().firstFault().ifPresent(fault -> {
-            faults.add("%s: %s%n  writes: %s%n  %s%n"
-                    .formatted(
-                            owner.project(),
-                            fault,
-                            owner.writes().taken(),
-                            String.join("\n  ", stepsSoFar.get(owner))));
-            System.out.print("FAULT of " + faults.getLast());
-            writers.remove(owner).forEach(Writer::close);
-        });
+        owner.splitWrites()
+                .or(() -> writers.get(owner).stream()
+                        .filter(unserved::contains)
+                        .findFirst()
+                        .map(writer -> "not served: " + writer))
+                .ifPresent(fault -> {
+                    faults.add("%s: %s%n  %s%n"
+                            .formatted(owner.project(), fault, String.join("\n  ", stepsSoFar.get(owner))));
+                    System.out.print("FAULT of " + faults.getLast());
+                    writers.remove(owner).forEach(Writer::close);
+                });
     }
 }

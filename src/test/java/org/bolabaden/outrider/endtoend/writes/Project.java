@@ -16,7 +16,7 @@ record Project(Kind kind, int number, String copies, List<Door> doors) {
     static final int SITE_PORT = 9080;
 
     String name() {
-        return "%s%02d".formatted(kind.name().toLowerCase(Locale.ROOT).replace("_", ""), number);
+        return "%s%02d".formatted(kind.name().toLowerCase(Locale.ROOT), number);
     }
 
     /** Returns the labels of the container that clients reach. */
@@ -26,9 +26,6 @@ record Project(Kind kind, int number, String copies, List<Door> doors) {
                 .flatMap(door -> door.labels(this, node))
                 .map(label -> label.split("=", 2))
                 .forEach(label -> labels.put(label[0], label[1]));
-        if (kind == Kind.DATABASE) {
-            labels.put("com.docker.compose.depends_on", "db:service_started:false");
-        }
         if (!copies.isEmpty()) {
             labels.put("outrider.copies", copies);
         }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.endtoend.writes;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,6 +27,7 @@ final class Writer implements AutoCloseable {
     private final AtomicInteger alikeInARow = new AtomicInteger();
     private final AtomicInteger answeredInARow = new AtomicInteger();
     private volatile ClientResponse lastAnswer = new ClientResponse(0, Map.of(), "none yet");
+    private volatile Instant alikeSince = Instant.now();
     private volatile boolean closed;
 
     private Writer(Fleet fleet, ClientRequest request, FleetNode node) {
@@ -51,6 +53,7 @@ final class Writer implements AutoCloseable {
                 boolean alike = taker(response).equals(taker(lastAnswer));
                 alikeInARow.updateAndGet(count -> alike ? count + 1 : 0);
                 answeredInARow.updateAndGet(count -> response.reachedContainer() ? count + 1 : 0);
+                alikeSince = alike ? alikeSince : Instant.now();
                 lastAnswer = response;
                 LockSupport.parkNanos(pauseAfter(System.nanoTime() - began));
             }
@@ -85,6 +88,11 @@ final class Writer implements AutoCloseable {
     /** The same for one copy. The empty name stands for no container. */
     boolean isSteadyAt(String copy) {
         return taker(lastAnswer).equals(copy) && alikeInARow.get() >= STEADY;
+    }
+
+    /** Returns when the copy that answers now began to. */
+    Instant alikeSince() {
+        return alikeSince;
     }
 
     ClientResponse lastAnswer() {

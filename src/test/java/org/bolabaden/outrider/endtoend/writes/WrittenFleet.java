@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +53,11 @@ final class WrittenFleet implements AutoCloseable {
     }
 
     Project project(String copies, Door... doors) {
-        Project project = new Project(Kind.VOLUME, PROJECTS.getAndIncrement(), copies, List.of(doors));
+        return project(Kind.CONTAINER, copies, doors);
+    }
+
+    Project project(Kind kind, String copies, Door... doors) {
+        Project project = new Project(kind, PROJECTS.getAndIncrement(), copies, List.of(doors));
         writes.put(project, new Writes());
         return project;
     }
@@ -113,6 +119,25 @@ final class WrittenFleet implements AutoCloseable {
                     .filteredOn(writer -> through.contains(writer.node()))
                     .allMatch(writer -> writer.isSteadyAt(taker.apply(copy)), "answered by " + taker.apply(copy)));
         }
+    }
+
+    /** Replaces the clients, so that none waits for a host that was off. */
+    void reconnect() {
+        writers.replaceAll((project, old) -> {
+            old.forEach(Writer::close);
+            return Writer.allOf(fleet, project);
+        });
+    }
+
+    /** Waits until these nodes serve the copies, and returns when the last of them began to. */
+    Instant servedSince(List<Copy> some, List<FleetNode> through) {
+        awaitAnswers(some, through, Copy::toString);
+        return some.stream()
+                .flatMap(copy -> writers.get(copy.project()).stream())
+                .filter(writer -> through.contains(writer.node()))
+                .map(Writer::alikeSince)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /** Waits until that many containers have answered the project's clients. */
