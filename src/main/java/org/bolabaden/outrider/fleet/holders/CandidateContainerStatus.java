@@ -8,14 +8,13 @@ public record CandidateContainerStatus(Kind kind, ClaimedPlace place, Applicatio
 
     /** What is noted. */
     public enum Kind implements LowerCaseEnum {
-        /** The container runs in that Compose project, which the claim to a host name does not tell. */
+        /** The container runs in that Compose project, which neither its claim to a host name nor the record tells. */
         RUNS,
         /** The container was refused while the holder's node could not record that, or is hidden beside the holder. */
         REFUSED,
         /** The container was served while other nodes had another holder, or may have had one. */
         SERVED_TOO,
-        /** The container has an empty or unrelated volume where the holder has had its data. */
-        EMPTY,
+
         /** The container has held the place and is removed, although Traefik still has its router. It is no rival. */
         REMOVED
     }

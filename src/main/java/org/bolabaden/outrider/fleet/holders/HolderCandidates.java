@@ -27,7 +27,7 @@ public record HolderCandidates(
         boolean dockerRead,
         boolean traefikRead) {
     /**
-     * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes
+     * Groups the containers by place. A router with one holder is one application whatever its rule says, so it competes
      * at each rule that it has on any node, or has a record for.
      */
     public static Map<ClaimedPlace, List<HolderCandidate>> grouped(
@@ -121,9 +121,9 @@ public record HolderCandidates(
     }
 
     /**
-     * Returns who holds a place that has no record: the oldest container that says {@code single}, or else the oldest copy of a site with data. Without one it is
-     * the choice of the releases without records: the oldest, or one that was started after that one's application had
-     * ended.
+     * Returns who holds a place that has no record: the oldest container that says {@code single}. Otherwise it is a copy
+     * of the oldest application, or one that was started after that application had ended. Copies that have shared their
+     * clients so far leave the place to one that runs.
      */
     Optional<HolderCandidate> first(ClaimedPlace place) {
         List<HolderCandidate> existing =
@@ -131,24 +131,35 @@ public record HolderCandidates(
         if (existing.isEmpty()) {
             return Optional.empty();
         }
-        HolderCandidate oldest = at(place).findFirst().orElseThrow();
-        List<HolderCandidate> copies = at(place)
-                .filter(candidate -> candidate.isOf(oldest.id().application()))
+        List<HolderCandidate> unlabelled = existing.stream()
+                .filter(one -> !place.isPort() && one.copyPolicy() == CopyPolicy.ONE_PROJECT)
+                .toList();
+        List<HolderCandidate> rivals = at(place)
+                .filter(candidate -> unlabelled.isEmpty()
+                        || (candidate.exists() && unlabelled.stream().anyMatch(candidate::isRivalOf)))
+                .toList();
+        List<HolderCandidate> copies = rivals.stream()
+                .filter(candidate -> candidate.isOf(rivals.getFirst().id().application()))
                 .toList();
         return Stream.of(
                         existing.stream().filter(candidate -> candidate.copyPolicy() == CopyPolicy.SINGLE),
-                        existing.stream()
-                                .filter(candidate -> !place.isPort()
-                                        && existing.stream()
-                                                .anyMatch(other -> other.copyPolicy() == CopyPolicy.OWN_DATA
-                                                        && candidate.isOf(
-                                                                other.id().application()))),
-                        existing.stream()
+                        copies.stream()
+                                .filter(copy -> unlabelled.contains(copy) || (!unlabelled.isEmpty() && copy.lives())),
+                        rivals.stream()
                                 .filter(candidate ->
                                         candidate.lives() && copies.stream().allMatch(candidate::beganAfter)),
                         copies.stream().filter(HolderCandidate::exists),
-                        Stream.of(oldest))
+                        copies.stream())
                 .flatMap(some -> some)
                 .findFirst();
+    }
+
+    /** Returns true if an older container of another project runs on the same node. Traefik would mix the two. */
+    boolean comesSecondOnItsNode(HolderCandidate candidate) {
+        return at(candidate.place())
+                .filter(other -> other.runs() && other.node().equals(candidate.node()))
+                .limit(1)
+                .anyMatch(first ->
+                        !first.id().application().hasProjectOf(candidate.id().application()));
     }
 }

@@ -42,6 +42,7 @@ record AlertDedupKeys(String node) {
     private String place(Alert alert) {
         Cause cause = alert.cause();
         if (alert.isOutage()
+                || alert.isRefusedCopy()
                 || !cause.about().equals(Cause.About.CONFIGURATION)
                 || !cause.down().isEmpty()) {
             return "";

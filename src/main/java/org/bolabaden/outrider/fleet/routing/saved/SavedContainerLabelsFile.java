@@ -60,7 +60,7 @@ final class SavedContainerLabelsFile {
 
     static void write(Path stateDirectory, Map<String, CopyPolicy> settings) throws IOException {
         Map<String, String> words = new TreeMap<>();
-        settings.forEach((name, setting) -> words.put(name, setting.word()));
+        settings.forEach((name, setting) -> words.put(name, setting.reportedWord()));
         FILE.write(stateDirectory.resolve(NAME), new Stored(words));
     }
 }

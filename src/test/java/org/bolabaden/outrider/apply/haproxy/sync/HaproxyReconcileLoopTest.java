@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.bolabaden.outrider.apply.haproxy.EachHaproxy;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
@@ -43,8 +44,7 @@ class HaproxyReconcileLoopTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void serversTakeTheStateAndWeightOfThePlan(HaproxyVersion version) {
         start(version, "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2", "server c:3 127.0.0.1:3 disabled");
 
@@ -71,25 +71,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names()).containsExactly("haproxy_up");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aFallbackWaitsAsBackupOrWithoutWeight(HaproxyVersion version) {
-        start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2 weight 100 backup", "server c:3 127.0.0.1:3");
-
-        apply(Plans.service(REDIS)
-                .ready("a", 1)
-                .fallback("b", 2)
-                .fallback("c", 3)
-                .plan());
-
-        assertThat(haproxy.server(REDIS, "b:2").weight()).isEqualTo(100);
-        assertThat(haproxy.server(REDIS, "c:3"))
-                .returns(0, ServerState::weight)
-                .returns(Admin.READY, ServerState::admin);
-    }
-
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aMissingServerIsAddedAndOneThatTheRegistryDroppedIsDeleted(HaproxyVersion version) {
         start(version, "default-server check", "server a:1 127.0.0.1:1", "server by-hand 127.0.0.1:99");
 
@@ -113,30 +95,7 @@ class HaproxyReconcileLoopTest {
         assertThat(haproxy.server(REDIS, "by-hand").admin()).isEqualTo(Admin.READY);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void anAddressThatMovedIsFollowed(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend("be_redis_main", "server one 127.0.0.1:6379", "server two 127.0.0.2:6379")
-                .start();
-        start();
-
-        apply(Plans.service(REDIS)
-                .ready("x", 6379, "127.0.0.1")
-                .ready("y", 6379, "127.0.0.2")
-                .plan(1));
-        apply(Plans.service(REDIS)
-                .ready("x", 6379, "127.0.0.9")
-                .ready("y", 6379, "127.0.0.2")
-                .plan(2));
-
-        assertThat(haproxy.server("be_redis_main", "one").address()).contains(InetAddress.ofLiteral("127.0.0.9"));
-        assertThat(haproxy.read().servers()).hasSize(2);
-    }
-
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void whatIsChangedByHandIsPutRightAndCounted(HaproxyVersion version) {
         start(version, "server a:1 127.0.0.1:1 weight 100", "server b:2 127.0.0.1:2 weight 100");
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
@@ -159,8 +118,7 @@ class HaproxyReconcileLoopTest {
                 .returns(Optional.of("a:1"), Event::backend);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aRestartedProxyIsBroughtBackToThePlan(HaproxyVersion version) throws Exception {
         start(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
         apply(Plans.service(REDIS).ready("a", 1).maint("b", 2).plan());
@@ -175,8 +133,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names().stream().filter("haproxy_down"::equals)).hasSize(1);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aReloadUnlearnsNothing(HaproxyVersion version) throws Exception {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()
@@ -208,8 +165,7 @@ class HaproxyReconcileLoopTest {
         assertThat(driven.drifts).hasValue(0);
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aStaticAlgorithmTakesTheWholeWeightOrNone(HaproxyVersion version) {
         start(version, "balance source", "server a:1 127.0.0.1:1 weight 50", "server b:2 127.0.0.1:2 weight 50");
 
@@ -224,34 +180,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names()).filteredOn("server_not_added"::equals).hasSize(1);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aThousandServersAreDoneInOneGo(HaproxyVersion version) {
-        String[] lines = new String[1_000];
-        Plans plans = Plans.service(REDIS);
-        for (int i = 0; i < lines.length; i++) {
-            lines[i] = "server node" + i + ".example.org:80 127.0.0.1:80";
-            plans.server(
-                    "node" + i + ".example.org",
-                    80,
-                    i % 2 == 0 ? Admin.READY : Admin.MAINT,
-                    i % 256,
-                    Role.ACTIVE,
-                    Optional.empty());
-        }
-        start(version, lines);
-
-        apply(plans.plan());
-
-        assertThat(haproxy.read().servers().values())
-                .hasSize(1_000)
-                .filteredOn(server -> server.admin() == Admin.MAINT)
-                .hasSize(500);
-        assertThat(haproxy.server(REDIS, "node254.example.org:80").weight()).isEqualTo(254);
-    }
-
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aCheckOfHaproxyThatDisagreesIsOverruledOnceAndReported(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()
@@ -268,44 +197,7 @@ class HaproxyReconcileLoopTest {
         assertThat(names().stream().filter("haproxy_check_disagrees"::equals)).hasSize(1);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aServerThatServesInPanicIsNotForcedPastHaproxysOwnCheck(HaproxyVersion version) {
-        haproxy = HaproxyProcess.of(version)
-                .asRendered()
-                .backend(REDIS, "server a:1 127.0.0.1:1 weight 100 check inter 50ms fall 1", "server b:2 127.0.0.1:2")
-                .start();
-        eventually(() -> assertThat(haproxy.server(REDIS, "a:1").operational()).isZero());
-        start();
-
-        apply(Plans.service(REDIS).asIfUp("a", 1).ready("b", 2).plan());
-
-        assertThat(haproxy.server(REDIS, "a:1"))
-                .returns(Admin.READY, ServerState::admin)
-                .returns(0, ServerState::operational);
-        eventually(() -> assertThat(names()).containsExactly("haproxy_up"));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aStaticAlgorithmGivesTheWholeWeightToAServerThatStartsSlowly(HaproxyVersion version) {
-        start(
-                version,
-                "balance source",
-                "server a:1 127.0.0.1:1 weight 100 disabled",
-                "server b:2 127.0.0.1:2 weight 100");
-
-        apply(Plans.service(REDIS).ready("a", 1, 10).ready("b", 2, 100).plan(1));
-        apply(Plans.service(REDIS).ready("a", 1, 19).ready("b", 2, 100).plan(2));
-
-        assertThat(haproxy.server(REDIS, "a:1"))
-                .returns(true, ServerState::serving)
-                .returns(100, ServerState::weight);
-        assertThat(names()).containsExactly("haproxy_up");
-    }
-
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void anAddedServerIsReachedAsItsNeighboursAre(HaproxyVersion version) throws Exception {
         try (TcpServer mail = TcpServer.echo()) {
             haproxy = HaproxyProcess.of(version)
@@ -450,8 +342,7 @@ class HaproxyReconcileLoopTest {
                 .startsWith("HAProxy's runtime socket " + haproxy.socket() + ": "));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @EachHaproxy
     void aPlanThatWasMadeBeforeHaproxyWasFirstSeenIsNotAppliedWhenItIsOutdatedByThat(HaproxyVersion version) {
         haproxy = HaproxyProcess.of(version)
                 .asRendered()

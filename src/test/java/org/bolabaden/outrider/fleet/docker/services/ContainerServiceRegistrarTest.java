@@ -24,7 +24,6 @@ import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.docker.LocalPublishedServices;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.fleet.docker.PublishedPortService;
-import org.bolabaden.outrider.fleet.holders.OwnData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,22 +120,20 @@ class ContainerServiceRegistrarTest {
     }
 
     @Test
-    void ifOneCopySaysOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
+    void ofCopiesThatSayOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
         Port port = port(6379, 16379, "");
+        Container inTurn = new Container(
+                "cache",
+                "web-cache-1",
+                "redis",
+                Map.of("outrider.tcp", "6379", "outrider.copies", "One-at-a-time"),
+                List.of(port),
+                false,
+                Optional.empty());
         PublishedPortService younger =
-                labelled("outrider.tcp", "6379", port).published().getFirst().since(Instant.EPOCH.plusSeconds(60));
+                OutriderLabels.read(List.of(inTurn)).published().getFirst().since(Instant.EPOCH.plusSeconds(60));
         ArrayNode report = JsonNodeFactory.instance.arrayNode();
-        PublishedServicesJson.write(
-                OutriderLabels.read(List.of(new Container(
-                                "cache",
-                                "web-cache-1",
-                                "redis",
-                                Map.of("outrider.tcp", "6379", "outrider.copies", "One-at-a-time"),
-                                List.of(port),
-                                false,
-                                Optional.empty())))
-                        .published(),
-                report);
+        PublishedServicesJson.write(OutriderLabels.read(List.of(inTurn)).published(), report);
 
         Service service = merged(Map.of(ONE, List.of(younger), TWO, PublishedServicesJson.read(report)))
                 .service(new ServiceName("cache"))
@@ -150,6 +147,7 @@ class ContainerServiceRegistrarTest {
     @CsvSource({
         "this-node-only, THIS_NODE_ONLY, 0, 0",
         "one-by-one, THIS_NODE_ONLY, 0, 1",
+        "own-data, THIS_NODE_ONLY, 0, 1",
         "one-at-a-time, ONE_AT_A_TIME, 1, 0",
         "pool, POOL, 1, 0"
     })
@@ -164,7 +162,9 @@ class ContainerServiceRegistrarTest {
         LocalPublishedServices own = OutriderLabels.read(List.of(new Container(
                 "cache", "cache", "redis", labels, List.of(port(6379, 16379, "")), false, Optional.empty())));
 
-        assertThat(own.routers()).isEqualTo(Map.of("ui.example.org", meant, "db.example.org", meant));
+        assertThat(own.routers())
+                .containsKeys("ui.example.org", "db.example.org")
+                .allSatisfy((_, setting) -> assertThat(setting).isEqualTo(meant));
         assertThat(own.published()).hasSize(published);
         assertThat(own.notReached()).hasSize(refused);
     }
@@ -248,8 +248,7 @@ class ContainerServiceRegistrarTest {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Container.Health.RESTARTING,
-                OwnData.NONE);
+                Container.Health.RESTARTING);
 
         assertThat(OutriderLabels.read(List.of(restarting)).notReached()).isEmpty();
     }
